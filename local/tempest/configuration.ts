@@ -1,11 +1,12 @@
 import { join } from "node:path";
 import type { Cloud } from "./cloud";
 import { type Facts, volumeType } from "./facts";
+import { furtherPlugins } from "./further-services";
 import type { Resources } from "./resources";
 import { workspace } from "./workspace";
 
 type Value = string | number | boolean | string[] | undefined;
-type Sections = Record<string, Record<string, Value>>;
+export type Sections = Record<string, Record<string, Value>>;
 
 /** The text of tempest.conf: https://docs.openstack.org/tempest/latest/configuration.html */
 export function tempestConf(
@@ -23,6 +24,7 @@ export function tempestConf(
     ...network(facts, resources),
     ...volume(cloud, facts),
     ...plugins(cloud, resources),
+    ...furtherPlugins(facts, resources),
     scenario: resources.disk ? { img_file: resources.disk, img_disk_format: "raw" } : {},
     // Nobody logs in to rows of the fake driver.
     validation: { run_validation: facts.serversBoot },
@@ -77,6 +79,16 @@ function services(cloud: Pick<Cloud, "endpoints">): Record<string, boolean> {
     heat: has("orchestration"),
     swift: has("object-store"),
     horizon: false,
+    designate: has("dns"),
+    load_balancer: has("load-balancer"),
+    magnum: has("container-infra"),
+    ironic: has("baremetal"),
+    gnocchi: has("metric"),
+    // Alarms are Aodh's, which is none of the services here.
+    aodh: false,
+    zaqar: has("messaging"),
+    blazar: has("reservation"),
+    freezer: has("backup"),
   };
 }
 

@@ -3,7 +3,7 @@ import { type Cloud, StatusError } from "./cloud";
 /** What a running cloud can do, as its APIs say; for the services that it has. */
 export interface Facts {
   /** The highest microversions, where there are such services: tests of later ones would run otherwise. */
-  microversions: { compute?: string; placement?: string; volume?: string };
+  microversions: { compute?: string; placement?: string; volume?: string; baremetal?: string };
   /** Methods of Glance's import. */
   importMethods: string[];
   /** Whether Glance refuses content that is not of the image's format. */
@@ -44,6 +44,7 @@ export async function observe(cloud: Cloud): Promise<Facts> {
       compute: await microversion("compute"),
       placement: await microversion("placement"),
       volume: await microversion(volume),
+      baremetal: await microversion("baremetal"),
     },
     importMethods: imports["import-methods"].value,
     imageFormatsEnforced: "image" in cloud.endpoints && (await refusesOtherFormat(cloud)),

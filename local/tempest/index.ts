@@ -12,7 +12,7 @@ import { explanation, type SetReport, shortcomings, table } from "./report";
 import { prepareResources } from "./resources";
 import { runSet } from "./run";
 import { serveImage } from "./serve";
-import { chooseSets, testSets } from "./sets";
+import { allSets, chooseSets } from "./sets";
 import { listTests, results, writeConfiguration } from "./workspace";
 
 /** The recipe of `make tempest`: runs sets of tests against the running cloud; exits with 1 if one is not met. */
@@ -25,7 +25,7 @@ export function testCloud(asked: string[]): Promise<void> {
     const served = await serveImage(cloud.credentials.auth.auth_url);
     try {
       const facts = await step("configure Tempest from the cloud", () => configure(bin, cloud, served?.url));
-      report(await runSets(bin, asked, facts));
+      report(await runSets(bin, asked, cloud, facts));
     } finally {
       served?.close();
     }
@@ -39,12 +39,18 @@ async function configure(bin: string, cloud: Cloud, imageUrl: string | undefined
   return facts;
 }
 
-async function runSets(bin: string, asked: string[], { serversBoot }: Facts): Promise<SetReport[]> {
+async function runSets(
+  bin: string,
+  asked: string[],
+  cloud: Cloud,
+  { serversBoot }: Facts,
+): Promise<SetReport[]> {
   const tests = await listTests(bin);
-  const inSets = tests.filter((test) => testSets.some(({ pattern }) => pattern.test(test)));
+  const inSets = tests.filter((test) => allSets.some(({ pattern }) => pattern.test(test)));
   const excludes = readExcludes(inSets, serversBoot);
   const reports: SetReport[] = [];
-  for (const set of chooseSets(asked, tests)) reports.push(await runSet(bin, set, tests, excludes));
+  for (const set of chooseSets(asked, tests, Object.keys(cloud.endpoints)))
+    reports.push(await runSet(bin, set, tests, excludes));
   return reports;
 }
 

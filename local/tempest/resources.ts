@@ -8,6 +8,8 @@ export interface Resources {
   images?: [string, string];
   /** A disk that boots, for tests that upload one. */
   disk?: string;
+  /** An image that Magnum takes for that of a cluster's nodes. */
+  clusterImage?: string;
   flavors?: [string, string];
   /** Network with `router:external`. */
   publicNetwork?: { id: string; name: string };
@@ -24,6 +26,9 @@ export async function prepareResources(cloud: Cloud, { serversBoot }: Facts): Pr
     images: has("image")
       ? [await image(cloud, name, disk), await image(cloud, `${name}-alt`, disk)]
       : undefined,
+    clusterImage: has("container-infra")
+      ? await image(cloud, `${name}-cluster`, disk, { os_distro: "fedora-coreos" })
+      : undefined,
     flavors: has("compute")
       ? [await flavor(cloud, "tempest-128", 128), await flavor(cloud, "tempest-192", 192)]
       : undefined,
@@ -31,12 +36,17 @@ export async function prepareResources(cloud: Cloud, { serversBoot }: Facts): Pr
   };
 }
 
-async function image(cloud: Cloud, name: string, disk: () => Promise<Uint8Array>): Promise<string> {
+async function image(
+  cloud: Cloud,
+  name: string,
+  disk: () => Promise<Uint8Array>,
+  properties = {},
+): Promise<string> {
   type Image = { id: string; status: string };
   const { images } = await cloud.request<{ images: Image[] }>("image", `/v2/images?name=${name}`);
   const there = images.find(({ status }) => status === "active");
   if (there) return there.id;
-  const body = { name, disk_format: "raw", container_format: "bare", visibility: "public" };
+  const body = { name, disk_format: "raw", container_format: "bare", visibility: "public", ...properties };
   const { id } = await cloud.request<Image>("image", "/v2/images", { method: "POST", body });
   await cloud.request("image", `/v2/images/${id}/file`, { method: "PUT", body: await disk() });
   return id;

@@ -39,7 +39,11 @@ export async function runSet(
 }
 
 /** Runs tests by their identifiers; tells of each failure when it happens, and how far it is from time to time. */
-async function runTests(bin: string, { name: title, logsIn }: TestSet, tests: string[]): Promise<Result[]> {
+async function runTests(
+  bin: string,
+  { name: title, logsIn, serial, networks }: TestSet,
+  tests: string[],
+): Promise<Result[]> {
   const list = join(workspace, "tests.txt");
   writeFileSync(list, tests.join("\n"));
   const found: Result[] = [];
@@ -60,11 +64,12 @@ async function runTests(bin: string, { name: title, logsIn }: TestSet, tests: st
     "--load-list",
     list,
     "--concurrency",
-    `${concurrency}`,
+    `${serial ? 1 : concurrency}`,
   ];
   const command = [join(__dirname, "results.py"), join(bin, "tempest"), ...tempest, "--subunit"];
   // oslo.config reads it before the file.
   const env: Record<string, string> = logsIn ? {} : { OS_VALIDATION__RUN_VALIDATION: "false" };
+  if (networks === false) env.OS_AUTH__CREATE_ISOLATED_NETWORKS = "false";
   const { stderr } = await attempt(join(bin, "python"), command, { cwd: workspace, line, env });
   writeFileSync(join(workspace, "run.log"), stderr);
   return found;

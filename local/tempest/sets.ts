@@ -13,14 +13,44 @@ export interface TestSet {
    * Default: false.
    */
   logsIn?: boolean;
+  /** Whether its tests would take from each other what they need. Default: false. */
+  serial?: boolean;
+  /** Whether each of its projects gets a network and a router, which takes longer than most tests. Default: true. */
+  networks?: false;
 }
 
+const apiSet = (name: string, pattern: RegExp): TestSet => ({
+  name,
+  pattern,
+  judged: "api",
+  networks: false,
+});
+
+/** Of services that not every cloud has, under their types in the catalogue. */
+export const furtherSets: TestSet[] = [
+  apiSet("dns", /^designate_tempest_plugin\.tests\.api\./),
+  apiSet("load-balancer", /^octavia_tempest_plugin\.tests\.api\./),
+  apiSet("container-infra", /^magnum_tempest_plugin\.tests\.api\.v1\.test_/),
+  apiSet("baremetal", /^ironic_tempest_plugin\.tests\.api\.admin\./),
+  apiSet("metric", /^telemetry_tempest_plugin\.scenario\.test_gnocchi\./),
+  apiSet("rating", /^cloudkitty_tempest_plugin\.tests\.api\./),
+  apiSet("messaging", /^zaqar_tempest_plugin\.tests\.v2\./),
+  apiSet("backup", /^freezer_tempest_plugin\.tests\.freezer_api\./),
+  // Its tests of the API know DevStack's addresses only. Each of these reserves a whole host, which must have no server.
+  { name: "reservation", pattern: /^blazar_tempest_plugin\.tests\.scenario\./, judged: "api", serial: true },
+];
+
 /**
- * The smoke tests of Tempest and of all plugins, and for each service the API tests of Tempest and of the service's
+ * The smoke tests of Tempest and of the plugins of the default services, and for each service the API tests of Tempest and of the service's
  * plugin. Those of the plugins' rbac packages are not among them: keystone's alone are 1,900 cases of policies.
  */
 export const testSets: TestSet[] = [
-  { name: "smoke", pattern: /\[(.*,)?smoke(,.*)?\]$/, judged: "smoke", logsIn: true },
+  {
+    name: "smoke",
+    pattern: /^(tempest|(barbican|cinder|heat|keystone|neutron)_tempest_plugin)\..*\[(.*,)?smoke(,.*)?\]$/,
+    judged: "smoke",
+    logsIn: true,
+  },
   {
     name: "identity",
     pattern: /^(tempest\.api\.identity|keystone_tempest_plugin\.tests\.api)\./,
@@ -50,14 +80,26 @@ export const testSets: TestSet[] = [
   },
 ];
 
-/** The sets of these names; what is no name is a regular expression. All sets if nothing is asked for. */
-export function chooseSets(asked: string[], tests: string[]): TestSet[] {
-  if (asked.length === 0) return testSets;
-  return asked.map((name) => testSets.find((set) => set.name === name) ?? matching(name, tests));
+export const allSets = [...testSets, ...furtherSets];
+
+/**
+ * The sets of these names; what is no name is a regular expression. All sets of the cloud's services if nothing is asked for.
+ *
+ * @param types of the services in its catalogue
+ */
+export function chooseSets(asked: string[], tests: string[], types: string[] = []): TestSet[] {
+  const absent = furtherSets.filter(({ name }) => !types.includes(name));
+  if (asked.length === 0) return allSets.filter((set) => !absent.includes(set));
+  const missing = absent.find(({ name }) => asked.includes(name));
+  if (missing)
+    throw new UserError(`the cloud has no service of type ${missing.name}`, {
+      remedy: "name it in genestack:services, and run make up",
+    });
+  return asked.map((name) => allSets.find((set) => set.name === name) ?? matching(name, tests));
 }
 
 function matching(text: string, tests: string[]): TestSet {
-  const names = testSets.map(({ name }) => name);
+  const names = allSets.map(({ name }) => name);
   const remedy = `${names.join(", ")}, or a regular expression of test names`;
   let pattern;
   try {

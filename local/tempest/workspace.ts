@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { UserError } from "../../components/error";
 import { state } from "../paths";
@@ -23,6 +23,8 @@ export async function writeConfiguration(bin: string, text: string): Promise<voi
 
 /** The identifiers of all tests of Tempest and its plugins. */
 export async function listTests(bin: string): Promise<string[]> {
+  // Tempest writes it where it is missing. It names the folder of the tests, which changes with their version.
+  rmSync(join(workspace, ".stestr.conf"), { force: true });
   if (!existsSync(join(workspace, ".stestr"))) await run(join(bin, "stestr"), ["init"], { cwd: workspace });
   const command = ["run", "--config-file", configFile, "--list-tests"];
   const tests = (await run(join(bin, "tempest"), command, { cwd: workspace })).split("\n").filter(Boolean);

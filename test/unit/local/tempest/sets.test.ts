@@ -53,3 +53,15 @@ test("What is neither is an error that names what is allowed", () => {
   );
   assert.throws(() => chooseSets(["a(b"], tests), /TESTS="a\(b": .*\n {2}remedy: smoke/);
 });
+
+test("A further service is tested where the cloud has it", () => {
+  const further = chooseSets([], tests, ["identity", "dns"]).slice(testSets.length);
+  assert.deepEqual(
+    further.map(({ name }) => name),
+    ["dns"],
+  );
+  assert.throws(
+    () => chooseSets(["rating"], tests, ["dns"]),
+    /no service of type rating.*genestack:services/s,
+  );
+});
