@@ -8,11 +8,12 @@ import { local } from "./local";
 import { plan } from "./plan";
 import { restore } from "./restore";
 import { rollback } from "./rollback";
+import { upgrade } from "./upgrade";
 import { versions } from "./versions";
 
 /** All that the command line knows. */
 export const genestack: Command = {
   summary: "commands for those who run or change a cloud",
   help: "usage: genestack COMMAND ...",
-  commands: { backup, check, config, history, images, local, plan, restore, rollback, versions },
+  commands: { backup, check, config, history, images, local, plan, restore, rollback, upgrade, versions },
 };

@@ -27,11 +27,13 @@ export async function settingsOf(stack: string): Promise<Settings> {
       ].join(", or "),
     });
   const config = overlaid(overlaid({}, join(stackFolder(), `Pulumi.${stack}.yaml`)), overlayOf(stack));
-  // What is encrypted, a password, only Pulumi can read.
-  const readable = Object.entries(config).filter(([, text]) => !text.includes('"secure":"'));
   const { readSettings } = await import("../../settings/read");
-  return readSettings(Object.fromEntries(readable));
+  return readSettings(readableConfig(config));
 }
+
+/** What is encrypted, a password, only Pulumi can read. */
+export const readableConfig = (config: Record<string, string>): Record<string, string> =>
+  Object.fromEntries(Object.entries(config).filter(([, text]) => !text.includes('"secure":"')));
 
 /** Names and tags that a stack's images have in a registry of one's own, such as `mariadb:11.8`. */
 const namesOf = (settings: Settings): string[] =>

@@ -1,8 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
 import { parse } from "yaml";
 import { describe, type KubeObject, podSpec, podTemplate, WORKLOADS } from "../../components/chart/object";
+import { UserError } from "../../components/error";
+import { checkChange } from "../../components/infrastructure/changes";
 import { isIni, parseIni } from "../../releases/catalogue/ini";
 import { tablesOf } from "../../releases/tables";
+import { skippedRelease } from "../../releases/upgrades";
 import { type Change, type Difference, lastingName, serviceOf } from "./changes";
 
 /** What a change of a stack means, in the order of its weight. */
@@ -46,6 +49,8 @@ export function consequencesOf({ changes, added, removed }: Difference): Consequ
   const lasting = changes.filter(
     (change): change is Required<Change> => change.before !== undefined && change.after !== undefined,
   );
+  // Two commits are compared without Pulumi, which would refuse it.
+  for (const { before, after } of lasting) checkChange(before, after);
   return {
     lost: changes.filter(losesData).map(({ before }) => describe(before!)),
     ...{ added, removed },
@@ -82,6 +87,9 @@ function migrationIn(change: Required<Change>): Migration[] {
   const [from, to] = [before, after].map((object) => releaseIn(containersOf(object)[0]?.image ?? ""));
   if (!from || !to || from === to) return [];
   const service = serviceOf(after);
+  // A preview without the cluster does not know what runs.
+  const skipped = skippedRelease(service, from, to);
+  if (skipped) throw new UserError(skipped.what, { remedy: skipped.remedy });
   return [{ service, from, to, open: tablesOf(service, to) === tablesOf(service, from) }];
 }
 

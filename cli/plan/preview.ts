@@ -1,10 +1,12 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import type { KubeObject } from "../../components/chart/object";
 import { UserError } from "../../components/error";
 import { backendUrl } from "../../local/environment";
 import { attempt, run } from "../../local/run";
+import { overlaid } from "../../settings/overlay";
+import { readableConfig } from "../images/stack";
 import { type Difference, differenceOf, type StackObject } from "./changes";
 
 /** A state in `pulumi preview --json`. */
@@ -19,8 +21,12 @@ interface Step {
 }
 
 /** What `pulumi up` would change, by the state that Pulumi has of the cloud. */
-export async function differenceFromCloud(folder: string, stack: string): Promise<Difference> {
-  const steps = await preview(folder, stack);
+export async function differenceFromCloud(
+  folder: string,
+  stack: string,
+  policyPacks: string[],
+): Promise<Difference> {
+  const steps = await preview(folder, stack, policyPacks);
   return differenceOf(objectsIn(steps, "oldState"), objectsIn(steps, "newState"));
 }
 
@@ -29,6 +35,7 @@ export async function differenceFromCommit(
   folder: string,
   stack: string,
   commit: string,
+  policyPacks: string[],
 ): Promise<Difference> {
   const tree = mkdtempSync(join(tmpdir(), "genestack-plan-"));
   try {
@@ -36,44 +43,80 @@ export async function differenceFromCommit(
     for (const made of ["node_modules", join("charts", "vendor")])
       if (existsSync(join(folder, made)) && !existsSync(join(tree, made)))
         symlinkSync(join(folder, made), join(tree, made));
-    const [before, after] = await Promise.all([tree, folder].map((from) => fromNothing(from, stack)));
-    return differenceOf(before!, after!);
+    const [before, after] = await Promise.all([
+      fromNothing(tree, stack),
+      fromNothing(folder, stack, { policyPacks }),
+    ]);
+    return differenceOf(before, after);
   } finally {
     await attempt("git", ["worktree", "remove", "--force", tree], { cwd: folder });
     rmSync(tree, { recursive: true, force: true });
   }
 }
 
-async function fromNothing(folder: string, stack: string): Promise<StackObject[]> {
-  const state = mkdtempSync(join(tmpdir(), "genestack-state-"));
-  const file = join(folder, `Pulumi.${stack}.yaml`);
-  const text = readFileSync(file, "utf8");
-  const { PULUMI_CONFIG_PASSPHRASE, PULUMI_CONFIG_PASSPHRASE_FILE } = process.env;
+/**
+ * The objects of a stack, by a preview without state, cluster or passphrase.
+ *
+ * @param options.releases of services, over those of the stack's file
+ */
+export async function fromNothing(
+  folder: string,
+  stack: string,
+  { releases = {}, policyPacks = [] }: { releases?: Record<string, string>; policyPacks?: string[] } = {},
+): Promise<StackObject[]> {
+  // A new stack writes into its file.
+  const copy = mkdtempSync(join(tmpdir(), "genestack-stack-"));
+  const file = `Pulumi.${stack}.yaml`;
   const env = {
-    PULUMI_BACKEND_URL: backendUrl(state),
-    // That of the stack's file, where there is one.
-    ...(PULUMI_CONFIG_PASSPHRASE || PULUMI_CONFIG_PASSPHRASE_FILE
-      ? {}
-      : { PULUMI_CONFIG_PASSPHRASE: "plan" }),
+    PULUMI_BACKEND_URL: backendUrl(copy),
+    PULUMI_CONFIG_PASSPHRASE: "plan",
+    PULUMI_CONFIG_PASSPHRASE_FILE: "",
     // No cluster: what is in one is none of the commits' business.
-    KUBECONFIG: join(state, "none"),
+    KUBECONFIG: join(copy, "none"),
   };
   try {
-    await run("pulumi", ["stack", "init", stack, "--no-select", "--non-interactive"], { cwd: folder, env });
-    return objectsIn(await preview(folder, stack, env), "newState");
+    for (const name of readdirSync(folder))
+      if (name !== file && !name.startsWith(".")) symlinkSync(join(folder, name), join(copy, name));
+    writeFileSync(join(copy, file), readableCopy(join(folder, file), releases));
+    await run("pulumi", ["stack", "init", stack, "--no-select", "--non-interactive"], { cwd: copy, env });
+    return objectsIn(await preview(copy, stack, policyPacks, env), "newState");
   } finally {
-    // A new stack has written into it.
-    writeFileSync(file, text);
-    rmSync(state, { recursive: true, force: true });
+    rmSync(copy, { recursive: true, force: true });
   }
 }
 
-async function preview(folder: string, stack: string, env: Record<string, string> = {}): Promise<Step[]> {
-  const args = ["preview", "--json", "--show-sames", "--stack", stack, "--non-interactive"];
-  const { code, stdout, stderr } = await attempt("pulumi", args, { cwd: folder, env });
+/** A stack file without what takes the stack's key to read. */
+function readableCopy(file: string, releases: Record<string, string>): string {
+  const config = readableConfig(overlaid({}, file));
+  for (const [service, release] of Object.entries(releases)) {
+    const key = `genestack:${service}`;
+    config[key] = JSON.stringify({ ...JSON.parse(config[key] ?? "{}"), release });
+  }
+  const values = Object.entries(config).map(([key, text]) => [
+    key,
+    /^[[{]/.test(text) ? JSON.parse(text) : text,
+  ]);
+  return JSON.stringify({ config: Object.fromEntries(values) });
+}
+
+async function preview(
+  folder: string,
+  stack: string,
+  policyPacks: string[],
+  env: Record<string, string> = {},
+): Promise<Step[]> {
+  const policies = policyPacks.map((pack) => `--policy-pack=${resolve(pack)}`);
+  const args = ["preview", "--stack", stack, "--non-interactive", ...policies];
+  const { code, stdout, stderr } = await attempt("pulumi", [...args, "--json", "--show-sames"], {
+    cwd: folder,
+    env,
+  });
   if (code === 0) return (JSON.parse(stdout) as { steps?: Step[] }).steps ?? [];
+  // Pulumi leaves violations of policies out of its JSON.
+  const text = policies.length > 0 ? (await attempt("pulumi", args, { cwd: folder, env })).stdout : "";
+  const violations = /^Policies:\n[^]*\[mandatory\][^]*?(?=^\S)/m.exec(text)?.[0];
   throw new UserError(`pulumi preview --stack ${stack} fails`, {
-    why: errorsIn(stdout) || stderr.trim(),
+    why: violations ?? (errorsIn(stdout) || stderr.trim()),
     remedy: "correct what it says; nothing has been changed",
   });
 }

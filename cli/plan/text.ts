@@ -1,3 +1,4 @@
+import { type Change, lastingName } from "./changes";
 import type { Consequences, Migration, OptionChange, Restart } from "./consequences";
 
 /** In this order, the weightiest first; a part without lines is left out. */
@@ -20,10 +21,37 @@ export function textOf(stack: string, found: Consequences, markdown = false): st
     shown
       .map(
         ([name, lines]) =>
-          `${markdown ? `**${name}**` : name}\n${lines.map((line) => `- ${line}`).join("\n")}`,
+          `${markdown ? `**${name}**` : name}\n${lines.map((line) => `- ${markdown ? escaped(line) : line}`).join("\n")}`,
       )
       .join("\n\n")
   );
+}
+
+/** Values of options are text, whatever they would mean in Markdown. The project's own commands stay code. */
+const escaped = (line: string): string =>
+  line.replaceAll(/`genestack[\w: ]*`|[\\`*_<[&~$]|\n/g, (found) =>
+    found.length > 1 ? found : `&#${found.charCodeAt(0)};`,
+  );
+
+/** A comment on GitHub has 65,536 characters at most. */
+const mostObjects = 400;
+
+/** The objects that change, one click away. */
+export function foldedObjects(changes: Change[]): string {
+  if (changes.length === 0) return "";
+  const lines = changes.slice(0, mostObjects).map(({ before, after }) => {
+    const object = (after ?? before)!;
+    return `${before && after ? "!" : after ? "+" : "-"} ${object.kind} ${lastingName(object)}`;
+  });
+  if (changes.length > mostObjects) lines.push(`and ${changes.length - mostObjects} more`);
+  return [
+    "\n",
+    `<details><summary>Objects: ${changes.length}</summary>\n`,
+    "```diff",
+    ...lines,
+    "```\n",
+    "</details>",
+  ].join("\n");
 }
 
 const migration = ({ service, from, to, open }: Migration): string =>

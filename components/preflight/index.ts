@@ -10,7 +10,7 @@ import { checkWays } from "./gateway";
 import { checkNodes } from "./nodes";
 import { checkImages } from "./registry";
 import { checkStorage } from "./storage";
-import { checkTables } from "./tables";
+import { checkTables, checkUpgradePaths } from "./tables";
 
 export { type Cluster, readCluster } from "./cluster";
 export { fixedVolumes } from "./storage";
@@ -29,6 +29,7 @@ export async function findingsOn(cluster: Cluster, chosen: Required<CloudArgs>):
     ...checkStorage(cluster, chosen),
     ...checkBackups(cluster, settings),
     ...checkTables(cluster.migrations, settings),
+    ...checkUpgradePaths(cluster.migrations, settings),
     ...checkNodes(cluster, chosen),
     ...checkWays(cluster, settings),
     ...(cluster.apis.includes("metrics.k8s.io") ? [] : [unmeasured]),

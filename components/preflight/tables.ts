@@ -1,4 +1,5 @@
 import { tablesOf } from "../../releases/tables";
+import { skippedRelease } from "../../releases/upgrades";
 import { releaseOf } from "../../settings/images";
 import type { Settings } from "../../settings/schema";
 import type { KubeObject } from "../chart";
@@ -38,3 +39,14 @@ export function checkTables(migrations: Migration[], settings: Settings): Findin
     };
   });
 }
+
+/** Migrations of data, and messages that older programs read, are kept for a year of releases only. */
+export const checkUpgradePaths = (migrations: Migration[], settings: Settings): Finding[] =>
+  settings.services.flatMap((service) => {
+    const running = migrations
+      .flatMap((one) => (one.service === service ? one.release : []))
+      .sort()
+      .at(-1);
+    const skipped = running && skippedRelease(service, running, releaseOf(settings, service));
+    return skipped ? { ...skipped, blocks: "every update" } : [];
+  });

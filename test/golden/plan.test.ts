@@ -59,6 +59,13 @@ Options
     assert.doesNotMatch(text, /glance|Data that goes/);
   });
 
+  test("An upgrade that leaves out too much is refused, with the step between", async () => {
+    await assert.rejects(
+      told({ "genestack:keystone": { release: "2025.2" } }),
+      /in one step.*run 2025\.1 first/s,
+    );
+  });
+
   test("A service that goes, whose data stays", async () => {
     assert.equal(
       await told({ "genestack:services": ["keystone", "glance"] }),
@@ -72,6 +79,13 @@ Options
       await told({ "genestack:database": { storage: { size: "80Gi" } } }),
       `Sizes
 - database, volume of each: 50Gi -> 80Gi`,
+    );
+  });
+
+  test("A smaller volume is refused", async () => {
+    await assert.rejects(
+      told({ "genestack:database": { storage: { size: "20Gi" } } }),
+      /50Gi cannot become volumes of 20Gi/,
     );
   });
 

@@ -266,3 +266,15 @@ test("A migration is known by its Job, once that has ended", () => {
     [{ service: "neutron", release: "2025.1", ended: "20261222T093000Z" }],
   );
 });
+
+test("A release that cannot follow that of the tables is a finding, with the step between", async () => {
+  const ran = (release: string) => ({ service: "nova", release, ended: "20261222T093000Z" });
+  const settings = { nova: { release: "2025.2" } };
+  const [only, ...others] = await findings({ migrations: [ran("2024.1")] }, settings);
+  assert.deepEqual(
+    [only!.what, only!.blocks, others],
+    ["nova cannot go from 2024.1 to 2025.2 in one step", "every update", []],
+  );
+  assert.match(only!.remedy, /^run 2025\.1 first/);
+  assert.deepEqual(await findings({ migrations: [ran("2025.1"), ran("2024.1")] }, settings), []);
+});
