@@ -93,19 +93,19 @@ config:
     description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, webServers, patches."
     default: {}
   genestack:designate:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, nameServers, patches."
+    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, nameServers, pools, patches."
     default: {}
   genestack:octavia:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches."
+    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, amphora.image, amphora.subnet, amphora.flavor, patches."
     default: {}
   genestack:masakari:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches."
+    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, monitorsImage, patches."
     default: {}
   genestack:magnum:
     description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, managementCluster, patches."
     default: {}
   genestack:ironic:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches."
+    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, agent, network, patches."
     default: {}
   genestack:gnocchi:
     description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, storage.size, storage.storageClass, store, patches."

@@ -1,11 +1,12 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { images } from "../releases/images";
 import { tablesOf } from "../releases/tables";
-import { backupImageOf, releaseOf } from "../settings/images";
+import { backupImageOf, hasAmphorae, releaseOf } from "../settings/images";
 import type { ServiceName } from "../settings/schema";
 import type { CloudArgs } from "./cloud";
 import type { Cache, Database } from "./infrastructure";
 import { Backups } from "./openstack";
+import { amphoraSecret } from "./openstack/octavia/amphora";
 
 /** Secrets with keys that decrypt what a service's databases hold. */
 const keys: Partial<Record<ServiceName, string[]>> = {
@@ -34,7 +35,10 @@ export function createBackups(
       target: backup.target ?? { type: "volume", size: footprint.backups ?? "50Gi" },
       images: { mariadb: images(settings.imageRegistry).mariadb, openstack },
       releases: Object.fromEntries(releases),
-      keys: services.flatMap((service) => keys[service] ?? []),
+      keys: [
+        ...services.flatMap((service) => keys[service] ?? []),
+        ...(hasAmphorae(settings) ? [amphoraSecret] : []),
+      ],
       ...{ storageClass: settings.storageClass || undefined, retain: settings.retainData },
     },
     opts,

@@ -4,7 +4,7 @@ import type { Config } from "../releases/catalogue/types";
 import { images } from "../releases/images";
 import { addresses } from "../settings/addresses";
 import { computeOf, type Footprint } from "../settings/footprints";
-import { imageOf, libvirtImageOf, releaseOf } from "../settings/images";
+import { amphoraImageOf, imageOf, libvirtImageOf, monitorsImageOf, releaseOf } from "../settings/images";
 import { type ServiceName, serviceNames, type Settings } from "../settings/schema";
 import type { WayIn } from "./gateway";
 import type { Cache, Database, GatewayReference, InternalAuthority, Queue } from "./infrastructure";
@@ -136,6 +136,7 @@ const create: { [Service in ServiceName]: (ground: Ground, made: Services) => Se
     const { imageRegistry, domain, designate } = ground.settings;
     const args = {
       bindImage: images(imageRegistry).bind,
+      pools: designate.pools,
       nameServers:
         designate.nameServers ?? ([isIPv4(domain) ? "ns.openstack.internal" : `ns.${domain}`] as [string]),
     };
@@ -146,11 +147,21 @@ const create: { [Service in ServiceName]: (ground: Ground, made: Services) => Se
     );
   },
   octavia: (ground, made) => {
-    const args = { ...withKeystone("octavia", ground, made), ovn: made.neutron!.ovn };
+    const { octavia, imageRegistry } = ground.settings;
+    const amphora = octavia.amphora && {
+      ...octavia.amphora,
+      image: amphoraImageOf(ground.settings)!,
+      valkeyImage: images(imageRegistry).valkey,
+      nodes: networkOf(ground).nodes,
+    };
+    const uses = amphora && [made.glance!, made.neutron!, made.nova!];
+    const args = { ...withKeystone("octavia", ground, made), ovn: made.neutron!.ovn, amphora, uses };
     return new Octavia("octavia", args, inNamespace(ground));
   },
   masakari: (ground, made) => {
-    const args = { ...withKeystone("masakari", ground, made), after: made.nova!.ready };
+    const image = monitorsImageOf(ground.settings);
+    const monitor = image === undefined ? undefined : { image, nodes: computeOf(ground.settings).nodes };
+    const args = { ...withKeystone("masakari", ground, made), monitor, after: made.nova!.ready };
     return new Masakari("masakari", args, inNamespace(ground));
   },
   magnum: (ground, made) => {
@@ -158,7 +169,14 @@ const create: { [Service in ServiceName]: (ground: Ground, made: Services) => Se
     const args = { ...withKeystone("magnum", ground, made), managementCluster };
     return new Magnum("magnum", args, inNamespace(ground));
   },
-  ironic: (ground, made) => new Ironic("ironic", withKeystone("ironic", ground, made), inNamespace(ground)),
+  ironic: (ground, made) => {
+    const { agent, network } = ground.settings.ironic;
+    return new Ironic(
+      "ironic",
+      { ...withKeystone("ironic", ground, made), agent, network, uses: network && [made.neutron!] },
+      inNamespace(ground),
+    );
+  },
   gnocchi: (ground, made) => {
     const { store, storage } = ground.settings.gnocchi;
     const args = { ...withKeystone("gnocchi", ground, made), store, storage: sharedVolume(ground, storage) };

@@ -1,25 +1,26 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { UserError } from "../components/error";
+import { versions } from "../releases/versions";
 import { cached, hashOf } from "./cache";
 import { installPackages, uvFile } from "./images/uv";
 import { requirements } from "./paths";
 
+/** Services whose plugin of the command is not python-<service>client, or that need none. */
+const plugins: Record<string, string[]> = {
+  gnocchi: ["gnocchiclient"],
+  placement: ["osc-placement"],
+  ceilometer: [],
+  glance: [],
+  horizon: [],
+  neutron: [],
+  skyline: [],
+};
+
 const packages = [
-  "gnocchiclient",
   "python-openstackclient",
-  "osc-placement",
-  "python-barbicanclient",
-  "python-blazarclient",
-  "python-cloudkittyclient",
-  "python-designateclient",
-  "python-freezerclient",
-  "python-heatclient",
-  "python-ironicclient",
-  "python-magnumclient",
-  "python-masakariclient",
-  "python-octaviaclient",
   "setuptools",
+  ...Object.keys(versions).flatMap((service) => plugins[service] ?? `python-${service}client`),
 ];
 
 /** Folder with the `openstack` command, in a virtual environment on this machine, at the versions of the image. */
@@ -27,7 +28,7 @@ export async function hostClient(): Promise<string> {
   const lock = join(requirements, "2024.1.txt");
   const folder = await cached(
     "openstack-client",
-    hashOf({ paths: [lock, __filename, uvFile] }),
+    hashOf({ texts: packages, paths: [lock, __filename, uvFile] }),
     "install the OpenStack client",
     (draft) => installPackages(join(draft, "venv"), ["--constraints", lock, ...packages]),
   );

@@ -10,7 +10,7 @@ case $1 in
 iputils-ping mmdebstrap nftables openssh-client openssl procps runc skopeo socat" ;;
   packages) packages="$packages gcc libc6-dev python3-dev" ;;
   browser) packages="$packages chromium-headless-shell fonts-liberation libnss3-tools" ;;
-  bare-metal) packages="$packages qemu-system-x86" ;;
+  bare-metal) packages="$packages curl qemu-system-x86" ;;
   images) packages="$packages mmdebstrap" ;;
   registry) packages="$packages skopeo" ;;
   registry-server) packages="$packages apache2-utils docker-registry skopeo" ;;

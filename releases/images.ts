@@ -152,3 +152,15 @@ function openstackImage(component: Component, release: Release, registry: string
   // openstack-helm has no images of 2025.2 and later on Ubuntu 22.04 (jammy).
   return `quay.io/airshipit/${component}:${release}-ubuntu_${release < "2025.2" ? "jammy" : "noble"}`;
 }
+
+/** The image with masakari-monitors, which public registries have apart from Masakari. */
+export const monitorsImage = (release: Release, registry: string): string =>
+  pinned(
+    registry === ""
+      ? `${genestackImages}/masakari-monitors:${release}-latest`
+      : openstackImage("masakari", release, registry),
+  );
+
+/** The image with the disk of Octavia's amphorae, named by the version of their agent. No public registry has one. */
+export const amphoraImage = (registry: string): string | undefined =>
+  registry === "" ? undefined : pinned(`${registry}/amphora:16.0`);

@@ -61,14 +61,14 @@ const base: Footprint = {
 /** All in one: a machine for trials and tests. */
 const aio: Footprint = {
   operators: 1,
-  database: { replicas: 1, maxConnections: 500, storage: "5Gi", memory: "1Gi" },
+  database: { replicas: 1, maxConnections: 600, storage: "5Gi", memory: "1Gi" },
   queue: { replicas: 1, storage: "1Gi", memory: "1Gi" },
   cache: { replicas: 1, memory: 64 },
   service: { min: 1, max: 3 },
   workers: 1,
   // All services together must fit; there are more pods when one takes as much as it does in production.
-  requests: { cpu: "20m", memory: "64Mi" },
-  autoscaleAt: 800,
+  requests: { cpu: "10m", memory: "64Mi" },
+  autoscaleAt: 1600,
   backups: "5Gi",
   image: { storage: "10Gi", accessMode: "ReadWriteOnce" },
   network: {

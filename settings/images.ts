@@ -1,4 +1,4 @@
-import { images, pinned } from "../releases/images";
+import { amphoraImage, images, monitorsImage, pinned } from "../releases/images";
 import { versions } from "../releases/versions";
 import { computeOf } from "./footprints";
 import { installsCertManager, installsGateway } from "./gateway";
@@ -20,6 +20,24 @@ export function imageOf(settings: Settings, service: ServiceName): string {
 export function libvirtImageOf({ imageRegistry, nova: { compute } }: Settings): string {
   const own = compute?.driver === "libvirt" ? compute.image : undefined;
   return own === undefined ? images(imageRegistry).libvirt : pinned(own);
+}
+
+/** The image of Masakari's monitor of servers; undefined where none runs. */
+export function monitorsImageOf(settings: Settings): string | undefined {
+  const { services, masakari, imageRegistry } = settings;
+  if (!services.includes("masakari") || computeOf(settings).driver !== "libvirt") return undefined;
+  const own = masakari.monitorsImage;
+  return own === undefined ? monitorsImage(releaseOf(settings, "masakari"), imageRegistry) : pinned(own);
+}
+
+export const hasAmphorae = ({ services, octavia }: Settings): boolean =>
+  services.includes("octavia") && octavia.amphora !== undefined;
+
+/** The image with the disk of amphorae; undefined without them, and where the settings lead to none. */
+export function amphoraImageOf(settings: Settings): string | undefined {
+  if (!hasAmphorae(settings)) return undefined;
+  const own = settings.octavia.amphora?.image;
+  return own === undefined ? amphoraImage(settings.imageRegistry) : pinned(own);
 }
 
 /** The image whose programs save the databases; only Cinder's has a client of object stores. */
@@ -50,7 +68,7 @@ function companionsOf(settings: Settings): Companion[] {
   return [
     ...(services.includes("keystone") && hasProviders ? (["apache"] as const) : []),
     ...(services.includes("designate") ? (["bind"] as const) : []),
-    ...(services.includes("zaqar") ? (["valkey"] as const) : []),
+    ...(services.includes("zaqar") || hasAmphorae(settings) ? (["valkey"] as const) : []),
     ...(services.includes("neutron") ? (["ovn", "openvswitch"] as const) : []),
     ...(services.includes("nova") && driver === "libvirt" ? (["libvirt"] as const) : []),
     ...(installsGateway(gateway) ? (["envoyGateway", "envoy"] as const) : []),
@@ -62,14 +80,14 @@ function companionsOf(settings: Settings): Companion[] {
 export function imagesOf(settings: Settings): string[] {
   const { openstack: _, ...all } = images(settings.imageRegistry);
   const others = { ...all, libvirt: libvirtImageOf(settings) };
-  const backup = backupImageOf(settings);
+  const optional = [backupImageOf(settings), monitorsImageOf(settings), amphoraImageOf(settings)];
   const always = Object.entries(all).filter(([name]) => !(companions as string[]).includes(name));
   return [
     ...new Set([
       ...always.map(([, image]) => image),
       ...settings.services.map((service) => imageOf(settings, service)),
       ...companionsOf(settings).map((name) => others[name]),
-      ...(backup === undefined ? [] : [backup]),
+      ...optional.filter((image) => image !== undefined),
     ]),
   ];
 }

@@ -6,9 +6,11 @@ import { volumeBackend } from "../components/openstack/cinder/backends";
 import { volumeBackup } from "../components/openstack/cinder/backup";
 import { prices } from "../components/openstack/cloudkitty/prices";
 import { measureStore } from "../components/openstack/gnocchi/stores";
+import { agentImages, machineNetwork } from "../components/openstack/ironic/settings";
 import { identityProviders } from "../components/openstack/keystone/identity-providers";
 import { ldapDomains } from "../components/openstack/keystone/ldap-domains";
 import { compute } from "../components/openstack/nova/compute";
+import { amphoraSettings } from "../components/openstack/octavia/amphora-settings";
 import type { OptionValue } from "../components/openstack/configuration";
 import { imageStore } from "../components/openstack/glance/stores";
 import { storageName } from "../components/openstack/storage";
@@ -47,12 +49,19 @@ export const requirements = {
 export type ServiceName = keyof typeof requirements;
 export const serviceNames = Object.keys(requirements) as ServiceName[];
 
-/** Those that a cloud has only where its settings name them. */
-const further: ServiceName[] = [
-  ...(["designate", "octavia", "masakari", "magnum", "ironic"] as const),
-  ...(["gnocchi", "ceilometer", "cloudkitty", "zaqar", "blazar", "freezer"] as const),
+/** A cloud has the others only where its settings name them. */
+export const defaultServices: ServiceName[] = [
+  "keystone",
+  "glance",
+  "placement",
+  "barbican",
+  "cinder",
+  "neutron",
+  "nova",
+  "heat",
+  "horizon",
+  "skyline",
 ];
-export const defaultServices = serviceNames.filter((name) => !further.includes(name));
 
 /** RFC 1123 labels joined by dots, or an IPv4 address. */
 const hostName = z
@@ -279,17 +288,34 @@ export const schema = z.strictObject({
     .extend({
       /** What zones call the servers that answer for them. Default: ns under the cloud's domain. */
       nameServers: z.tuple([hostName], hostName).optional(),
+      /** Further pools of name servers, by name. */
+      pools: z
+        .record(
+          z
+            .string()
+            .regex(
+              /^(?!default$)[a-z][a-z0-9]{0,19}$/,
+              "a name such as internal, but not default: up to 20 letters and digits",
+            ),
+          z.strictObject({ nameServers: z.tuple([hostName], hostName) }),
+        )
+        .optional(),
     })
     .default({}),
-  octavia: service.default({}),
-  masakari: service.default({}),
+  octavia: service.extend({ amphora: amphoraSettings.optional() }).default({}),
+  masakari: service
+    .extend({
+      /** Image with masakari-monitors instead of the release's. */
+      monitorsImage: z.string().min(1).optional(),
+    })
+    .default({}),
   magnum: service
     .extend({
       /** Secret with the kubeconfig of the cluster that makes clusters. */
       managementCluster: z.string().min(1).optional(),
     })
     .default({}),
-  ironic: service.default({}),
+  ironic: service.extend({ agent: agentImages.optional(), network: machineNetwork.optional() }).default({}),
   gnocchi: service
     .extend({
       /** Of measures in files. The class must offer ReadWriteMany where several nodes serve them. */

@@ -2,7 +2,7 @@ import { isIPv4 } from "node:net";
 import { UserError } from "../components/error";
 import type { Footprint } from "./footprints";
 import { isPublished } from "../releases/images";
-import { releaseOf } from "./images";
+import { amphoraImageOf, hasAmphorae, releaseOf } from "./images";
 import type { Settings } from "./schema";
 
 /** Refuses choices that are right each by itself, and do not work together. */
@@ -10,6 +10,8 @@ export function checkTogether(settings: Settings, footprint: Footprint): void {
   checkGateway(settings);
   checkInternalTls(settings);
   checkVolumes(settings, footprint);
+  checkAmphorae(settings, footprint);
+  checkMachineNetwork(settings, footprint);
   checkImages(settings);
 }
 
@@ -43,6 +45,49 @@ function checkVolumes({ services, nova, cinder, ...settings }: Settings, footpri
     why: `they are on one node, and genestack:nova.compute has driver ${driver} on several`,
     remedy: "set backends of type rbd, lvm or nfs; or driver: fake, or the footprint aio, for trials",
   });
+}
+
+function checkAmphorae(settings: Settings, footprint: Footprint): void {
+  if (!hasAmphorae(settings)) return;
+  const { driver } = settings.nova.compute ?? footprint.compute;
+  if (!settings.services.includes("nova") || driver === "fake")
+    throw new UserError("genestack:octavia.amphora needs servers that boot", {
+      remedy:
+        "name nova in genestack:services, with compute.driver libvirt; or remove amphora, for OVN's load balancers",
+    });
+  if (amphoraImageOf(settings) === undefined)
+    throw new UserError(
+      "genestack:octavia.amphora: no public registry has an image with the disk of amphorae",
+      {
+        remedy:
+          "run genestack images push REGISTRY, and set genestack:imageRegistry or genestack:octavia.amphora.image",
+      },
+    );
+}
+
+function checkMachineNetwork(
+  { services, ironic: { network }, neutron }: Settings,
+  footprint: Footprint,
+): void {
+  if (!services.includes("ironic") || !network) return;
+  if (!services.includes("neutron"))
+    throw new UserError("genestack:ironic.network needs Neutron", {
+      remedy: "name neutron in genestack:services",
+    });
+  const { physicalNetwork, vlan } = network;
+  const provider = (neutron.providerNetworks ?? footprint.network.providerNetworks)[physicalNetwork];
+  const key = `genestack:neutron.providerNetworks.${physicalNetwork}`;
+  if (!provider)
+    throw new UserError(`genestack:ironic.network: there is no physical network "${physicalNetwork}"`, {
+      remedy: `name its bridge and interface in ${key}`,
+    });
+  if (vlan === undefined ? provider.flat === false : provider.vlans === undefined)
+    throw new UserError(
+      `genestack:ironic.network: ${physicalNetwork} has no ${vlan ? "VLANs" : "flat network"}`,
+      {
+        remedy: vlan ? `set ${key}.vlans, or remove vlan` : `set vlan, or remove ${key}.flat`,
+      },
+    );
 }
 
 function checkImages(settings: Settings): void {

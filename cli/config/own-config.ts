@@ -2,128 +2,12 @@ import { type Configuration, mergeConfiguration } from "../../components/opensta
 import type { ServiceDescription } from "../../components/openstack/description";
 import { sharedConfiguration, sharedEnvironment } from "../../components/openstack/shared-config";
 import type { EnvValues } from "../../components/openstack/values";
-import { type Component, versions } from "../../releases/versions";
 import type { Surroundings } from "../../components/openstack/surroundings";
 import type { Subject } from "./known";
 
 /** Stands for what depends on the stack; such options are managed (managed.ts), and not compared. */
 const place = "cloud.invalid";
 const url = `http://${place}`;
-
-/** Loaded when they are asked for: they need Pulumi, which takes two seconds. */
-const descriptions: Record<Component, (subject: Subject) => Promise<ServiceDescription>> = {
-  keystone: async () =>
-    (await import("../../components/openstack/keystone")).keystone({
-      namespace: "openstack",
-      region: "RegionOne",
-      publicUrl: url,
-    }),
-  glance: async () =>
-    (await import("../../components/openstack/glance")).glance({
-      storage: { size: "1Gi", accessMode: "ReadWriteMany" },
-      region: "RegionOne",
-      keystone: { internalUrl: url },
-      publicUrl: url,
-    }),
-  nova: async () =>
-    (await import("../../components/openstack/nova")).nova({
-      namespace: "openstack",
-      region: "RegionOne",
-      replicas: surroundings.replicas,
-      keystone: { internalUrl: url },
-      compute: { driver: "libvirt", image: "image" },
-      neutron: { metadataSecret: "secret" },
-    }),
-  barbican: async () => (await import("../../components/openstack/barbican")).barbican({ publicUrl: url }),
-  cinder: async () =>
-    (await import("../../components/openstack/cinder")).cinder({
-      region: "RegionOne",
-      replicas: surroundings.replicas,
-      database: account,
-      keystone: { internalUrl: url },
-      backends: {},
-    }),
-  heat: async () =>
-    (await import("../../components/openstack/heat")).heat({
-      release: versions.heat,
-      region: "RegionOne",
-      publicUrl: url,
-      keystone: { internalUrl: url },
-    }),
-  designate: async () =>
-    (await import("../../components/openstack/designate")).designate({
-      namespace: "openstack",
-      publicUrl: url,
-      replicas: surroundings.replicas,
-      database: account,
-      bindImage: "image",
-      nameServers: [place],
-    }),
-  octavia: async () =>
-    (await import("../../components/openstack/octavia")).octavia({
-      ...{ namespace: "openstack", region: "RegionOne", publicUrl: url },
-      ...{ ovn, database: account },
-    }),
-  masakari: async () =>
-    (await import("../../components/openstack/masakari")).masakari({
-      region: "RegionOne",
-      keystone: { internalUrl: url },
-    }),
-  magnum: async () =>
-    (await import("../../components/openstack/magnum")).magnum({
-      region: "RegionOne",
-      keystone: { internalUrl: url },
-    }),
-  ironic: async () =>
-    (await import("../../components/openstack/ironic")).ironic({ region: "RegionOne", publicUrl: url }),
-  gnocchi: async () =>
-    (await import("../../components/openstack/gnocchi")).gnocchi({
-      storage: { size: "1Gi", accessMode: "ReadWriteMany" },
-      database: account,
-    }),
-  ceilometer: async () =>
-    (await import("../../components/openstack/ceilometer")).ceilometer({
-      region: "RegionOne",
-      keystone: { internalUrl: url },
-      compute: { driver: "libvirt", image: "image" },
-    }),
-  cloudkitty: async () =>
-    (await import("../../components/openstack/cloudkitty")).cloudkitty({
-      region: "RegionOne",
-      database: account,
-    }),
-  zaqar: async () =>
-    (await import("../../components/openstack/zaqar")).zaqar({ valkeyImage: "image", database: account }),
-  blazar: async () =>
-    (await import("../../components/openstack/blazar")).blazar({
-      region: "RegionOne",
-      keystone: { internalUrl: url },
-    }),
-  freezer: async () => (await import("../../components/openstack/freezer")).freezer,
-  horizon: async () =>
-    (await import("../../components/openstack/horizon")).horizon({
-      namespace: "openstack",
-      publicUrl: url,
-      cache: surroundings.cache,
-      keystone: { internalUrl: url, publicUrl: url },
-      services: [],
-    }),
-  skyline: async () =>
-    (await import("../../components/openstack/skyline")).skyline({
-      namespace: "openstack",
-      region: "RegionOne",
-      publicUrl: url,
-      keystone: { internalUrl: url },
-      services: [],
-    }),
-  placement: async () => (await import("../../components/openstack/placement")).placement,
-  neutron: async ({ release }) =>
-    (await import("../../components/openstack/neutron")).neutron({
-      ...{ namespace: "openstack", release, region: "RegionOne" },
-      ...{ datapath: "system", tunnel: "geneve", providerNetworks: {} },
-      ...{ ovn, database: account },
-    }),
-};
 
 /** What the component of a service sets by default. */
 export async function ownConfiguration(subject: Subject): Promise<Configuration> {
@@ -137,10 +21,30 @@ export async function ownEnvironment(subject: Subject): Promise<EnvValues[]> {
   return sharedEnvironment(await descriptionOf(subject), surroundings);
 }
 
-const descriptionOf = (subject: Subject): Promise<ServiceDescription> =>
-  descriptions[subject.known.service as Component](subject);
+/**
+ * Each service's file exports its description under the service's name, or a function that makes it. Loaded when it is asked
+ * for: it needs Pulumi, which takes two seconds.
+ */
+async function descriptionOf({ known: { service }, release }: Subject): Promise<ServiceDescription> {
+  const { [service]: description } = await import(`../../components/openstack/${service}`);
+  return typeof description === "function"
+    ? description({ ...surroundings, ...choices, release })
+    : description;
+}
 
-const ovn = { northbound: `ssl:${place}:6641`, southbound: `ssl:${place}:6642` };
+/** What some services must be told beside their surroundings. */
+const choices = {
+  storage: { size: "1Gi", accessMode: "ReadWriteMany" },
+  compute: { driver: "libvirt", image: "image" },
+  neutron: { metadataSecret: "secret" },
+  ovn: { northbound: `ssl:${place}:6641`, southbound: `ssl:${place}:6642` },
+  datapath: "system",
+  tunnel: "geneve",
+  providerNetworks: {},
+  backends: {},
+  nameServers: [place],
+  services: [],
+};
 const account = { host: place, port: 1, user: "user", secretName: "secret", passwordKey: "password" };
 const surroundings: Surroundings = {
   namespace: "openstack",

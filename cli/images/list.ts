@@ -36,9 +36,14 @@ export function stackImages(settings: Settings): StackImage[] {
 }
 
 function sourceOf(reference: string, settings: Settings): string {
-  const { services, imageRegistry, nova } = settings;
+  const { services, imageRegistry, nova, masakari, octavia } = settings;
   const compute = nova.compute?.driver === "libvirt" ? nova.compute.image : undefined;
-  const given = [...services.map((service) => settings[service].image), compute];
+  const given = [
+    ...services.map((service) => settings[service].image),
+    compute,
+    masakari.monitorsImage,
+    octavia.amphora?.image,
+  ];
   if (given.some((image) => image?.split("@")[0] === reference)) return "named by the stack";
   const name = nameIn(imageRegistry, reference);
   if (name === undefined) return "public registry";

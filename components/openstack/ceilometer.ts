@@ -3,8 +3,8 @@ import { type Checked, type Config, config } from "../../releases/catalogue/type
 import { archivePolicy, type Definitions, usualDefinitions } from "./ceilometer/definitions";
 import { environmentName, renderYaml } from "./configuration";
 import { consumer, type ServiceDescription, type Workload } from "./description";
-import { type Compute, usualNodes } from "./nova/compute";
-import { readOnlySocket, sockets } from "./nova/libvirt";
+import type { Compute } from "./nova/compute";
+import { libvirtReader, readOnlyUri } from "./nova/libvirt-reader";
 import { isRecent, pythonCommand, untilListening } from "./program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "./service";
 import { serviceLogin } from "./shared-config";
@@ -79,13 +79,8 @@ export function ceilometer({
         ? {
             compute: {
               ...polling("compute"),
-              kind: "DaemonSet",
-              nodes: { labels: compute.nodes ?? usualNodes.libvirt },
-              maxUnavailable: "20%",
+              ...libvirtReader(compute.nodes),
               env: [...accounts.env, { name: environmentName("DEFAULT", "host"), field: "spec.nodeName" }],
-              volumes: { libvirt: { path: sockets, host: sockets, readOnly: true } },
-              // libvirtd refuses users that its own image does not know. Every image has this one, nobody.
-              privileges: { user: 65534 },
             },
           }
         : {}),
@@ -107,7 +102,7 @@ export function ceilometer({
     config: config("ceilometer", {
       "ceilometer.conf": {
         notification: { workers },
-        DEFAULT: { libvirt_uri: `qemu+unix:///system?socket=${readOnlySocket}` },
+        DEFAULT: { libvirt_uri: readOnlyUri },
         service_credentials: {
           ...serviceLogin("ceilometer", keystone),
           ...{ region_name: region, interface: "internal" },

@@ -80,7 +80,7 @@ export function cloudkitty(args: CloudkittySurroundings) {
         ...{ port: 8889, health: "/healthcheck" },
         files: [file, pipelinesFile, metrics],
       }),
-      processor: consumer([`${environment}/bin/cloudkitty-processor`], {
+      processor: consumer(pythonCommand("cloudkitty_processor.py"), {
         files: [file, metrics],
         env: [
           ...greenPool("database"),

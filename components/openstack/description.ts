@@ -200,9 +200,9 @@ export interface Workload
   portOption?: string;
   /**
    * How often it runs: as often as its load asks for (the default), as often as the least of these, whatever the load,
-   * or once.
+   * once, or a fixed number of times.
    */
-  scales?: boolean | "by hand";
+  scales?: boolean | "by hand" | number;
   /** Takes its work from the queue: it works while it is connected. */
   consumer?: true;
 }

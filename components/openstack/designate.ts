@@ -1,8 +1,9 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../releases/catalogue/types";
 import type { Backups } from "./backups";
-import { nameServer, poolFile } from "./designate/name-servers";
-import { consumer, type ServiceDescription, wsgi } from "./description";
+import { poolFile, poolKey, poolServers } from "./designate/name-servers";
+import { consumer, type Pod, type ServiceDescription, wsgi } from "./description";
+import { authorityFile } from "./internal-tls";
 import { besidePipelines } from "./pipelines";
 import { environment, pythonCommand } from "./program";
 import { OpenStackService, type OpenStackServiceArgs } from "./service";
@@ -17,6 +18,11 @@ export interface DesignateArgs<Given = object> extends OpenStackServiceArgs<Chec
    * `designate-nameserver-public`.
    */
   nameServers: [string, ...string[]];
+  /**
+   * Further pools by name, each with servers of its own behind the Service `designate-pool-<name>-public`. A zone chooses
+   * one by its attribute `pool`.
+   */
+  pools?: Record<string, { nameServers: [string, ...string[]] }>;
 }
 
 /** Designate: zones and their records, with the servers that answer for them. https://docs.openstack.org/designate/latest/ */
@@ -29,7 +35,15 @@ export class Designate<const Given = object> extends OpenStackService {
 /** What the description depends on. */
 export type DesignateSurroundings = Pick<
   DesignateArgs,
-  "namespace" | "publicUrl" | "replicas" | "workers" | "bindImage" | "nameServers" | "retain" | "storageClass"
+  | "namespace"
+  | "publicUrl"
+  | "replicas"
+  | "workers"
+  | "bindImage"
+  | "nameServers"
+  | "pools"
+  | "retain"
+  | "storageClass"
 > & {
   database: { host: string; port: number };
   internalTls?: object;
@@ -38,10 +52,18 @@ export type DesignateSurroundings = Pick<
 
 const file = "designate.conf";
 
+const updatePool = (pool: string): Pod => ({
+  command: pythonCommand("designate_database.py", `/etc/designate/pool-${pool}.json`),
+  env: [{ name: "KEY", ...poolKey(pool) }],
+  dependsOn: ["Job/db-sync"],
+});
+
 export function designate(args: DesignateSurroundings) {
   const { workers = 1, backups } = args;
   const isRestored = backups?.restoreOf("designate") !== undefined;
   const program = (name: string) => [`${environment}/bin/designate-${name}`];
+  const servers = poolServers(args);
+  const pools = Object.keys(args.pools ?? {});
   return {
     name: "designate",
     catalog: [{ type: "dns", name: "designate", workload: "api" }],
@@ -83,9 +105,14 @@ export function designate(args: DesignateSurroundings) {
         env: greenPool("database"),
         files: [file],
       },
-      nameserver: nameServer(args),
+      ...servers.workloads,
     },
-    texts: { "pool.json": poolFile(args) },
+    secrets: servers.secrets,
+    texts: {
+      "pool.json": poolFile(args),
+      ...Object.fromEntries(pools.map((pool) => [`pool-${pool}.json`, poolFile(args, pool)])),
+    },
+    jobs: Object.fromEntries(pools.map((pool) => [`update-${pool}`, updatePool(pool)])),
     migrations: {
       "db-sync": pythonCommand(
         "designate_database.py",
@@ -93,10 +120,19 @@ export function designate(args: DesignateSurroundings) {
         ...(isRestored ? ["--restored"] : []),
       ),
     },
+    // Neutron, for the reverse names of floating addresses.
+    peers: [9696],
     config: config("designate", {
       [file]: {
+        "network_api:neutron": {
+          endpoint_type: "internalURL",
+          ...(args.internalTls ? { ca_certificates_file: authorityFile } : {}),
+        },
         "service:api": { api_base_uri: args.publicUrl },
-        "service:central": { workers },
+        "service:central": {
+          workers,
+          ...(pools.length > 0 ? { scheduler_filters: ["attribute", "in_doubt_default_pool"] } : {}),
+        },
         "service:worker": {
           workers,
           // One that is away gets what it lacks when it comes back.

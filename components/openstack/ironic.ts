@@ -2,12 +2,19 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../releases/catalogue/types";
 import { environmentName } from "./configuration";
 import { consumer, type ServiceDescription, wsgi } from "./description";
-import { environment } from "./program";
+import { networkBoot } from "./ironic/network-boot";
+import type { AgentImages, MachineNetwork } from "./ironic/settings";
+import { environment, importable } from "./program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "./service";
+import { greenPool } from "./shared-config";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface IronicArgs<Given = object> extends OpenStackServiceArgs<Checked<"ironic", Given>> {
   keystone: IdentityService;
+  /** What machines start to be worked on. Default: each one's `driver_info` says it. */
+  agent?: AgentImages;
+  /** Where Neutron gives machines their addresses, and they start by PXE. Default: they start from virtual media only. */
+  network?: MachineNetwork;
 }
 
 /** Ironic: whole machines, by their management controllers. https://docs.openstack.org/ironic/latest/ */
@@ -36,7 +43,13 @@ const fileServer = [
   "--disable-logging",
 ];
 
-export function ironic({ region, publicUrl }: Pick<IronicArgs, "region" | "publicUrl">) {
+export function ironic({
+  region,
+  publicUrl,
+  agent,
+  network,
+}: Pick<IronicArgs, "region" | "publicUrl" | "agent" | "network">) {
+  const pxe = network && networkBoot(network, region);
   const internal = { region_name: region, valid_interfaces: ["internal"] };
   return {
     name: "ironic",
@@ -45,12 +58,16 @@ export function ironic({ region, publicUrl }: Pick<IronicArgs, "region" | "publi
     messaging: true,
     clients: ["service_catalog", "glance", "neutron", "nova", "cinder"],
     workloads: {
-      api: wsgi("ironic.api.wsgi:initialize_wsgi_app", { port: 6385, health: "/" }),
+      api: wsgi("ironic_api:application=", { port: 6385, health: "/", ...importable("ironic_api.py") }),
       // Each has its share of the machines, which reach it at the address of its node.
       conductor: consumer([`${environment}/bin/ironic-conductor`], {
         host: { network: true },
+        nodes: { onePerNode: true },
         beside: { files: fileServer },
+        sidecars: pxe?.sidecars,
         env: [
+          ...greenPool("database"),
+          ...(pxe?.env ?? []),
           { name: "HOST_IP", field: "status.hostIP" },
           { name: environmentName("DEFAULT", "host"), field: "metadata.name" },
           { name: environmentName("DEFAULT", "my_ip"), value: "$(HOST_IP)" },
@@ -59,6 +76,9 @@ export function ironic({ region, publicUrl }: Pick<IronicArgs, "region" | "publi
       }),
     },
     migrations: { "db-sync": [`${environment}/bin/ironic-dbsync`, "upgrade"] },
+    jobs: pxe?.jobs,
+    texts: pxe?.texts,
+    secrets: pxe?.secrets,
     afterwards: {
       "online-migrations": { command: [`${environment}/bin/ironic-dbsync`, "online_data_migrations"] },
     },
@@ -67,16 +87,25 @@ export function ironic({ region, publicUrl }: Pick<IronicArgs, "region" | "publi
     config: config("ironic", {
       "ironic.conf": {
         DEFAULT: {
-          // Machines start from a CD that their controller inserts: that takes no DHCP or TFTP of their network.
-          enabled_hardware_types: ["redfish"],
-          enabled_boot_interfaces: ["redfish-virtual-media"],
-          enabled_inspect_interfaces: ["agent", "redfish", "no-inspect"],
-          enabled_vendor_interfaces: ["redfish", "no-vendor"],
+          // The last one touches no machine: it is for trials of the API, Tempest's among them.
+          enabled_hardware_types: ["redfish", ...(pxe ? ["ipmi"] : []), "fake-hardware"],
+          enabled_boot_interfaces: ["redfish-virtual-media", ...(pxe ? ["ipxe"] : []), "fake"],
+          enabled_console_interfaces: ["no-console", "fake"],
+          enabled_deploy_interfaces: ["direct", "ramdisk", "fake"],
+          enabled_inspect_interfaces: ["agent", "redfish", "no-inspect", "fake"],
+          enabled_raid_interfaces: ["agent", "redfish", "no-raid", "fake"],
+          enabled_vendor_interfaces: ["redfish", "no-vendor", "fake"],
+          default_network_interface: pxe ? "flat" : "noop",
           // Where Debian and Ubuntu have it.
           isolinux_bin: "/usr/lib/ISOLINUX/isolinux.bin",
           // Nova hands out the machines of all projects.
           rbac_service_role_elevated_access: true,
         },
+        conductor: {
+          ...(agent ? { deploy_kernel: agent.kernel, deploy_ramdisk: agent.ramdisk } : {}),
+          ...(agent?.bootloader ? { bootloader: agent.bootloader } : {}),
+        },
+        pxe: { tftp_root: `${state}/tftpboot`, tftp_master_path: `${state}/tftpboot/master_images` },
         deploy: { http_root: files.folder },
         redfish: { use_swift: false },
         agent: { deploy_logs_local_path: `${state}/deploy-logs` },

@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../releases/catalogue/types";
 import { environmentName } from "./configuration";
 import { consumer, type ServiceDescription, wsgi } from "./description";
+import { instanceMonitor, type InstanceMonitorArgs } from "./masakari/instance-monitor";
 import { besidePipelines } from "./pipelines";
 import { environment, isRecent, pythonCommand } from "./program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "./service";
@@ -10,6 +11,8 @@ import { serviceDomain, serviceProject } from "./shared-config";
 /** `Given` is inferred: the configuration as it is written. */
 export interface MasakariArgs<Given = object> extends OpenStackServiceArgs<Checked<"masakari", Given>> {
   keystone: IdentityService;
+  /** Watches the servers of compute nodes with libvirt. Default: only whole nodes are watched. */
+  monitor?: InstanceMonitorArgs;
 }
 
 /** Masakari: starts the servers of a lost compute node on others. https://docs.openstack.org/masakari/latest/ */
@@ -24,7 +27,8 @@ const file = "masakari.conf";
 export function masakari({
   region,
   keystone,
-}: Pick<MasakariArgs, "region"> & { keystone: Pick<IdentityService, "internalUrl"> }) {
+  monitor,
+}: Pick<MasakariArgs, "region" | "monitor"> & { keystone: Pick<IdentityService, "internalUrl"> }) {
   // It logs in to Nova by options of its own.
   const env = [
     {
@@ -34,7 +38,9 @@ export function masakari({
     },
   ];
   const pipelines = besidePipelines("masakari");
+  const instances = monitor && instanceMonitor(monitor, region, keystone);
   return {
+    ...instances,
     name: "masakari",
     catalog: [{ type: "instance-ha", name: "masakari", workload: "api", path: "/v1/%(project_id)s" }],
     databases: { masakari: "database" },
@@ -56,6 +62,7 @@ export function masakari({
         checks: { ready: isRecent("/tmp/watched"), alive: isRecent("/tmp/tried") },
         dependsOn: ["Deployment/api"],
       },
+      ...instances?.workloads,
     },
     migrations: { "db-sync": [`${environment}/bin/masakari-manage`, "db", "sync"] },
     // Nova.
@@ -74,6 +81,7 @@ export function masakari({
           wait_period_after_service_update: 5,
         },
       },
+      ...instances?.config,
     }),
   } satisfies ServiceDescription<Config<"masakari">>;
 }

@@ -2,6 +2,8 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../releases/catalogue/types";
 import { type ServiceDescription, wsgi } from "./description";
 import { ovnClient, ovnLogin, withOvnAddresses } from "./neutron/ovn-client";
+import { amphoraProvider } from "./octavia/amphora";
+import type { Amphora } from "./octavia/amphora-settings";
 import type { Ovn } from "./ovn";
 import { connectedTo } from "./pod-values";
 import { environment } from "./program";
@@ -12,9 +14,11 @@ import { originOf } from "./service-url";
 export interface OctaviaArgs<Given = object> extends OpenStackServiceArgs<Checked<"octavia", Given>> {
   /** Neutron's, which balances the load. */
   ovn: Ovn;
+  /** A second provider, beside OVN's. Default: none. */
+  amphora?: Amphora;
 }
 
-/** Octavia: load balancers, for which OVN does the work. https://docs.openstack.org/octavia/latest/ */
+/** Octavia: load balancers. https://docs.openstack.org/octavia/latest/ */
 export class Octavia<const Given = object> extends OpenStackService {
   constructor(name: string, args: OctaviaArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Octavia", name, octavia(args), { ...args, after: args.ovn.ready }, opts);
@@ -22,7 +26,10 @@ export class Octavia<const Given = object> extends OpenStackService {
 }
 
 /** What the description depends on. */
-export type OctaviaSurroundings = Pick<OctaviaArgs, "namespace" | "region" | "publicUrl"> & {
+export type OctaviaSurroundings = Pick<
+  OctaviaArgs,
+  "namespace" | "region" | "publicUrl" | "replicas" | "workers" | "retain" | "storageClass" | "amphora"
+> & {
   ovn: Pick<Ovn, "northbound" | "southbound">;
   database: { host: string; port: number };
   internalTls?: object;
@@ -32,12 +39,14 @@ const provider = "ovn";
 
 export function octavia(args: OctaviaSurroundings) {
   const { env, volumes } = ovnClient(args.ovn);
+  const amphora = args.amphora && amphoraProvider(args.amphora, args);
   // It waits for Neutron's answers.
   const api = wsgi("octavia.api.app:setup_app", { port: 9876, threads: 2, health: "/healthcheck" });
   return {
     name: "octavia",
     catalog: [{ type: "load-balancer", name: "octavia", workload: "api" }],
-    databases: { octavia: "database" },
+    databases: { octavia: "database", ...amphora?.databases },
+    messaging: amphora !== undefined,
     clients: ["service_auth", "neutron"],
     workloads: {
       api: {
@@ -45,15 +54,18 @@ export function octavia(args: OctaviaSurroundings) {
         command: (...given) => withOvnAddresses(...api.command(...given)),
         // The provider, which works in the API, tells it by these sockets what has become of load balancers.
         beside: { "driver-agent": withOvnAddresses(`${environment}/bin/octavia-driver-agent`) },
-        env,
+        databases: ["octavia"],
+        env: [...env, ...(amphora?.env ?? [])],
         volumes: { ...volumes, sockets: { path: "/var/run/octavia" } },
       },
-      // Forgets load balancers that were deleted a week ago.
+      // Forgets load balancers that were deleted a week ago, and has the certificates of amphorae renewed.
       housekeeping: {
         command: () => [`${environment}/bin/octavia-housekeeping`],
         scales: false,
         checks: connectedTo(args.database.host, args.database.port),
+        env: amphora?.env,
       },
+      ...amphora?.workloads,
     },
     // As everywhere else, who may change a project's things may change its load balancers. By default that takes roles
     // that only Octavia knows.
@@ -61,15 +73,22 @@ export function octavia(args: OctaviaSurroundings) {
       "load-balancer:observer_and_owner": "rule:project-reader",
       "load-balancer:member_and_owner": "rule:project-member",
     },
-    migrations: { "db-sync": [`${environment}/bin/octavia-db-manage`, "upgrade", "head"] },
+    migrations: {
+      "db-sync": [`${environment}/bin/octavia-db-manage`, "upgrade", "head"],
+      ...amphora?.migrations,
+    },
+    jobs: amphora?.jobs,
+    cronJobs: amphora?.cronJobs,
+    secrets: amphora?.secrets,
+    texts: amphora?.texts,
     // OVN's databases, and Neutron.
-    peers: [6641, 6642, 9696],
+    peers: [6641, 6642, 9696, ...(amphora?.peers ?? [])],
     config: config("octavia", {
       "octavia.conf": {
         api_settings: {
           api_base_uri: args.publicUrl,
           healthcheck_enabled: true,
-          enabled_provider_drivers: { [provider]: "OVN" },
+          enabled_provider_drivers: { [provider]: "OVN", ...(amphora ? { amphora: "HAProxy" } : {}) },
           default_provider_driver: provider,
         },
         driver_agent: { enabled_provider_agents: [provider] },
@@ -80,6 +99,7 @@ export function octavia(args: OctaviaSurroundings) {
           endpoint_override: originOf("neutron-api", 9696, args),
         },
         ovn: ovnLogin,
+        ...amphora?.config["octavia.conf"],
       },
     }),
   } satisfies ServiceDescription<Config<"octavia">>;

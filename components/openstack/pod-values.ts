@@ -169,5 +169,6 @@ export function connectedTo(host: string, port: number): NonNullable<WorkloadVal
 
 function replicasOf({ scales = true }: Workload, { replicas }: Surroundings): WorkloadValues["replicas"] {
   if (scales === "by hand") return replicas.min;
+  if (typeof scales === "number") return scales;
   return scales ? replicas : 1;
 }

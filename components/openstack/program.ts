@@ -54,5 +54,11 @@ export function withImports(programs: string[]): string[] {
   return [...all];
 }
 
+/** What a pod needs whose uwsgi loads the application from a program of that folder. */
+export const importable = (program: string) => ({
+  env: [{ name: "PYTHONPATH", value: PROGRAMS }],
+  volumes: { programs: programs(program) },
+});
+
 /** The volume with programs, for pods that are no service's own. */
 export const programs = (...files: string[]) => ({ path: PROGRAMS, files: withImports(files) });

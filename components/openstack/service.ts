@@ -56,6 +56,8 @@ export interface OpenStackServiceArgs<Options = Configuration> {
   keystone?: IdentityService;
   /** What must be ready before its workloads start, beside its accounts and Keystone. */
   after?: pulumi.Input<pulumi.Resource[]>;
+  /** Services in which its Jobs make things: they wait for these as for Keystone. */
+  uses?: Pick<OpenStackService, "ready">[];
   /** Secrets of other services that its pods read, by their names: pods wait for them, and are replaced with them. */
   reads?: Record<string, Credentials>;
   /**
@@ -153,6 +155,7 @@ export class OpenStackService extends pulumi.ComponentResource {
       ],
       backups: pulumi.output(args.backups?.ready ?? []),
       keystone: pulumi.output(args.keystone?.ready ?? []),
+      used: pulumi.all((args.uses ?? []).map(({ ready }) => ready)).apply((all) => all.flat()),
       others: pulumi.output(args.after ?? []),
       routes: args.routesAfter ?? [],
     };
@@ -301,6 +304,7 @@ interface Before {
   accounts: pulumi.Resource[];
   backups: pulumi.Output<pulumi.Resource[]>;
   keystone: pulumi.Output<pulumi.Resource[]>;
+  used: pulumi.Output<pulumi.Resource[]>;
   others: pulumi.Output<pulumi.Resource[]>;
   /** Before routes of a gateway. */
   routes: pulumi.Resource[];
@@ -318,7 +322,11 @@ function startAfter(before: Before, migrations: string[]): pulumi.ResourceTransf
     const migrates = kind === "Job" && migrations.includes(metadata.labels?.["app.kubernetes.io/component"]);
     const { dependsOn = [] } = opts as { dependsOn?: pulumi.Resource[] };
     const all = pulumi
-      .all([before.backups, migrates ? [] : before.keystone, WORKLOADS.has(kind) ? before.others : []])
+      .all([
+        before.backups,
+        ...(migrates ? [] : [before.keystone, before.used]),
+        WORKLOADS.has(kind) ? before.others : [],
+      ])
       .apply((further) => [...dependsOn, ...before.accounts, ...further.flat()]);
     return { props, opts: { ...opts, dependsOn: all } };
   };

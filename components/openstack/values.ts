@@ -96,6 +96,8 @@ const pod = z.strictObject({
       z.strictObject({
         command,
         image: z.string().min(1).optional().describe("Default: that of the pod."),
+        privileges: privileges.optional().describe("Default: those of the pod."),
+        volumes: z.record(name, volume).optional().describe("Further ones, which no other container sees."),
       }),
     )
     .optional()
@@ -127,7 +129,11 @@ const workload = pod.extend({
       "Default: Deployment. The pods of a StatefulSet keep their names; a DaemonSet has one per node.",
     ),
   nodes: z
-    .strictObject({ labels: labels.optional(), without: z.array(labels).optional() })
+    .strictObject({
+      labels: labels.optional(),
+      without: z.array(labels).optional(),
+      onePerNode: z.literal(true).optional().describe("No node has two of its pods."),
+    })
     .optional()
     .describe("Labels of the nodes that it runs on; `without`: and of those that it does not."),
   port: port.optional().describe("What it listens on; it gets a Service on the same port."),
@@ -236,6 +242,7 @@ const workload = pod.extend({
           .optional()
           .describe("Of the pod's own where it has one of that name."),
         resources,
+        privileges: privileges.optional().describe("Default: none, as the pod's user."),
         leave: command.optional().describe("Command that ends when the container may be told to stop."),
       }),
     )

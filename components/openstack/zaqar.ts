@@ -1,10 +1,11 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../releases/catalogue/types";
 import { environmentName } from "./configuration";
-import { type ServiceDescription, type Workload, wsgi } from "./description";
+import { type ServiceDescription, wsgi } from "./description";
 import { databaseTls } from "./internal-tls";
-import { environment, PROGRAMS } from "./program";
+import { environment, importable, PROGRAMS } from "./program";
 import { OpenStackService, type OpenStackServiceArgs } from "./service";
+import { type Valkey, valkey, type ValkeyArgs } from "./valkey";
 import type { EnvValues } from "./values";
 
 /** `Given` is inferred: the configuration as it is written. */
@@ -21,41 +22,32 @@ export class Zaqar<const Given = object> extends OpenStackService {
 }
 
 /** What the description depends on. */
-export type ZaqarSurroundings = Pick<ZaqarArgs, "valkeyImage" | "retain" | "storageClass"> & {
+export type ZaqarSurroundings = ValkeyArgs & {
   database: { host: string; port: number };
   internalTls?: object;
 };
 
-const home = "/var/lib/zaqar";
-const password = { secret: "zaqar-store", key: "password" };
-
-/** Of messages, which are in memory as well. */
-const size = "2Gi";
-
-/** One server: no operator of them can be had, and Zaqar shares nothing between several. */
-const store = ({ valkeyImage, retain, storageClass }: ZaqarSurroundings): Workload => ({
-  ...{ kind: "StatefulSet", scales: false, image: valkeyImage, accounts: false, files: [] },
-  command: () => ["sh", `${PROGRAMS}/message-store.sh`, home],
-  ...{ port: 6379, http: false, clients: ["zaqar"] },
-  env: [{ name: "PASSWORD", ...password }],
-  volumes: { messages: { path: home, perPod: { size, storageClass, retain } } },
-});
+function storeUrl({ hosts, port, primary }: Valkey): string {
+  const servers = hosts.map((host) => `${host}:${port}`).join();
+  // Seconds: by default it gives up after a tenth.
+  return `redis://:$(STORE_PASSWORD)@${servers}?socket_timeout=5${primary ? `&master=${primary}` : ""}`;
+}
 
 export function zaqar(args: ZaqarSurroundings) {
   const { host, port } = args.database;
   const query = `charset=utf8mb4${args.internalTls ? `&${databaseTls}` : ""}`;
+  const store = valkey("zaqar", "messages", args);
   const stores: EnvValues[] = [
     { name: "DATABASE_PASSWORD", secret: "zaqar-database", key: "password" },
     {
       name: "DATABASE_URL",
       value: `mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@${host}:${port}/zaqar?${query}`,
     },
-    { name: "STORE_PASSWORD", ...password },
-    // Seconds: by default it gives up after a tenth.
-    { name: "STORE_URL", value: "redis://:$(STORE_PASSWORD)@zaqar-store:6379?socket_timeout=5" },
+    { name: "STORE_PASSWORD", ...store.password },
+    { name: "STORE_URL", value: storeUrl(store) },
   ];
   const program = (...command: string[]) => ["sh", `${PROGRAMS}/zaqar.sh`, ...command];
-  const api = wsgi("zaqar.transport.wsgi.app:application=", { port: 8888, health: "/" });
+  const api = wsgi("zaqar_api:application=", { port: 8888, health: "/", ...importable("zaqar_api.py") });
   return {
     name: "zaqar",
     catalog: [{ type: "messaging", name: "zaqar", workload: "api" }],
@@ -68,11 +60,12 @@ export function zaqar(args: ZaqarSurroundings) {
         command: (...given) => program(...api.command(...given)),
         env: [
           ...stores,
+          ...api.env!,
           { name: environmentName("signed_url", "secret_key"), secret: "zaqar-signed-url", key: "password" },
         ],
         dependsOn: ["StatefulSet/store"],
       },
-      store: store(args),
+      ...store.workloads,
     },
     migrations: {},
     jobs: {
@@ -81,9 +74,9 @@ export function zaqar(args: ZaqarSurroundings) {
         env: stores,
       },
     },
-    secrets: { store: "password", "signed-url": "password" },
-    // The store, and where subscribers are told.
-    peers: [6379],
+    secrets: { ...store.secrets, "signed-url": "password" },
+    peers: store.peers,
+    // Where subscribers are told.
     web: { ports: [80, 443] },
     config: config("zaqar", {
       "zaqar.conf": {

@@ -167,6 +167,21 @@ const libvirt: DebianImage = {
   config: { environment: [`PATH=${path}`] },
 };
 
+/** The servers of Octavia's load balancers. Their agent speaks version 1.0 of its API, as controllers of 2024.1 and 2025.1 do. */
+const amphora: DebianImage = {
+  reference: `${registry}/amphora:16.0`,
+  suite: "trixie",
+  packages: [
+    ...["octavia-agent", "isc-dhcp-client", "nftables", "logrotate", "procps"],
+    // What boots it, and what makes its disk.
+    ...["linux-image-cloud-amd64", "initramfs-tools", "zstd", "systemd-sysv", "udev"],
+    ...["dosfstools", "e2fsprogs", "fdisk", "mtools", "qemu-utils", "syslinux", "syslinux-common"],
+  ],
+  version: { package: "octavia-agent", series: "16.0" },
+  scripts: ["amphora.sh", "disk.sh"],
+  config: { environment: [`PATH=${path}`], user: "42424:42424" },
+};
+
 /** Python packages at /var/lib/openstack, where the published images have them, and the user that these run as. */
 export const pythonImage = (
   image: Required<Pick<DebianImage, "reference" | "packages" | "python" | "scripts">> &
@@ -186,11 +201,11 @@ const openstack = (release: string): DebianImage =>
     reference: `${registry}/openstack:${release}`,
     // Neutron's server runs ovsdb-client, its metadata agent ip, sysctl, iptables and haproxy; Glance, Cinder and Nova
     // convert images; Nova speaks to libvirt, makes config drives and encrypts volumes, Keystone speaks to LDAP; Ironic makes
-    // disks that machines start from, and Magnum's driver for Cluster API runs helm.
+    // disks that machines start from, speaks IPMI and serves iPXE, and Magnum's driver for Cluster API runs helm.
     packages: [
       ...["openvswitch-common", "haproxy", "iproute2", "iptables", "procps"],
       ...["qemu-utils", "genisoimage", "cryptsetup-bin", "python3-libvirt", "python3-ldappool"],
-      ...["dosfstools", "isolinux", "mtools", "syslinux-common"],
+      ...["dosfstools", "isolinux", "mtools", "syslinux-common", "ipmitool", "ipxe", "tftpd-hpa"],
     ],
     files: async () => ({ [await buildHelm()]: "/usr/local/bin" }),
     python: release,
@@ -225,6 +240,7 @@ export const debianImages: DebianImage[] = [
   apache,
   ovn,
   libvirt,
+  amphora,
   envoy,
   // The releases whose locks have hashes.
   ...["2024.1", "2025.1"].map(openstack),

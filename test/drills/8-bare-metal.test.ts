@@ -5,9 +5,11 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { guestImage } from "../../local/guest-image";
 import { run } from "../../local/run";
-import { defaultServices } from "../../settings/schema";
+import { footprints } from "../../settings/footprints";
 import { deployRamdisk, diskSize, type Machine, startMachine } from "../support/bare-metal";
+import { createSwitch, network, nodeInterface, removeSwitch } from "../support/bare-metal/network";
 import { createImage, endpoints, eventually, kubectlJson, openstack, up } from "../support/cloud";
+import { addServices } from "../support/services";
 
 /* Ironic takes up an emulated machine, and Nova hands it out as a server. */
 
@@ -18,10 +20,21 @@ let machine: Machine;
 let address: string;
 
 before(async () => {
-  await up({
-    "genestack:services": [...defaultServices, "ironic"],
+  const { kernel, ramdisk } = await deployRamdisk();
+  const agent = {
+    kernel: await upload("agent-kernel", "aki", kernel),
+    ramdisk: await upload("agent-ramdisk", "ari", ramdisk),
+  };
+  await createSwitch();
+  const metal = { bridge: "br-metal", interface: nodeInterface };
+  await addServices(["ironic"], {
+    "genestack:neutron": { providerNetworks: { ...footprints.aio.network.providerNetworks, metal } },
     // Only what tells of partitions is erased, not all of the disk.
-    "genestack:ironic": { config: { "ironic.conf": { deploy: { erase_devices_priority: 0 } } } },
+    "genestack:ironic": {
+      agent,
+      network,
+      config: { "ironic.conf": { deploy: { erase_devices_priority: 0 } } },
+    },
   });
   const { items } = await kubectlJson("get", "nodes");
   address = items[0].status.addresses.find(({ type }: { type: string }) => type === "InternalIP").address;
@@ -35,7 +48,9 @@ after(async () => {
   machine?.remove();
   await run("openstack", ["flavor", "delete", "metal"]).catch(() => {});
   await run("openstack", ["image", "delete", "agent-kernel", "agent-ramdisk", "metal"]).catch(() => {});
+  await run("openstack", ["network", "delete", "baremetal"]).catch(() => {});
   await up();
+  await removeSwitch();
 });
 
 const baremetal = (...args: string[]) => run("openstack", ["baremetal", ...args], { timeout: patience });
@@ -48,25 +63,35 @@ async function upload(name: string, format: string, file: string): Promise<strin
 
 const state = async () => (await openstack("baremetal", "node", "show", "metal")).provision_state;
 
-test("A machine is enrolled, examined and cleaned", async () => {
-  const { kernel, ramdisk } = await deployRamdisk();
+// QEMU's network card has iPXE built in, and never asks for it.
+test("Machines with BIOS and with UEFI get iPXE by TFTP", async () => {
+  for (const file of ["undionly.kpxe", "snponly.efi"]) {
+    const size = await run("curl", [
+      "-sS",
+      "-m",
+      "30",
+      "-o",
+      "/dev/null",
+      "-w",
+      "%{size_download}",
+      `tftp://${address}/${file}`,
+    ]);
+    assert.ok(Number(size) > 50_000, file);
+  }
+});
+
+test("A machine is enrolled, examined from virtual media, and cleaned by PXE", async () => {
   const { hostname } = new URL((await endpoints()).ironic!);
   const info = {
     redfish_address: machine.controller,
     redfish_system_id: `/redfish/v1/Systems/${machine.system}`,
-    deploy_kernel: await upload("agent-kernel", "aki", kernel),
-    deploy_ramdisk: await upload("agent-ramdisk", "ari", ramdisk),
-    // Its network is QEMU's, in which others reach it at this machine's address.
-    kernel_append_params: [
-      ...["console=ttyS0", "ipa-insecure=1", `ipa-advertise-host=${address}`],
-      `known-host=${address},${hostname}`,
-    ].join(" "),
+    kernel_append_params: `console=ttyS0 ipa-insecure=1 known-host=${address},${hostname}`,
   };
   const { uuid } = await openstack(
     ...["baremetal", "node", "create", "--name", "metal", "--driver", "redfish"],
     ...Object.entries(info).flatMap(([key, value]) => ["--driver-info", `${key}=${value}`]),
     ...["--property", "capabilities=boot_mode:bios", "--resource-class", "metal"],
-    ...["--network-interface", "noop", "--inspect-interface", "agent"],
+    ...["--boot-interface", "redfish-virtual-media", "--inspect-interface", "agent"],
   );
   await baremetal("port", "create", "--node", uuid, machine.mac);
   await baremetal("node", "manage", "--wait", "300", "metal");
@@ -74,6 +99,7 @@ test("A machine is enrolled, examined and cleaned", async () => {
   const { inventory } = JSON.parse(await baremetal("node", "inventory", "save", "metal"));
   assert.equal(inventory.cpu.count, 2);
   assert.equal(inventory.disks[0].size, diskSize);
+  await baremetal("node", "set", "--boot-interface", "ipxe", "metal");
   await baremetal("node", "provide", "--wait", `${patience}`, "metal");
   assert.equal(await state(), "available");
 });
@@ -103,15 +129,19 @@ test("Nova makes a server of it, which answers", async () => {
     const found = await openstack("allocation", "candidate", "list", "--resource", "CUSTOM_METAL=1");
     return found.length > 0;
   });
-  const what = ["--image", "metal", "--flavor", "metal", "--nic", "none"];
-  await openstack("--os-compute-api-version", "2.37", "server", "create", ...what, "metal");
+  const what = ["--image", "metal", "--flavor", "metal", "--network", "baremetal"];
+  await openstack("server", "create", ...what, "metal");
   await eventually("the server ACTIVE", patience, async () => {
     const { status, fault } = await openstack("server", "show", "metal");
     if (status === "ERROR") assert.fail(JSON.stringify(fault));
     return status === "ACTIVE";
   });
-  // It has no page: nobody has told it its name.
-  await eventually("its answer", 300, async () => (await fetch(machine.page)).status === 404);
+  const { addresses } = await openstack("server", "show", "metal");
+  await eventually(
+    "its answer",
+    300,
+    async () => (await fetch(`http://${addresses.baremetal[0]}/none`)).status === 404,
+  );
 });
 
 test("It is cleaned for the next one once the server is deleted", async () => {

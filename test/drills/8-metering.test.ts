@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { connect } from "amqplib";
 import { run } from "../../local/run";
 import { defaultServices } from "../../settings/schema";
-import { eventually, kubectl, mariadb, namespace, openstack, secret, up } from "../support/cloud";
+import { eventually, kubectl, kubectlJson, namespace, secret, up } from "../support/cloud";
 import { as, createMember, deleteMember, type Member } from "../support/member";
 
 /* What a server does is measured by Ceilometer, kept by Gnocchi, and rated by Cloudkitty. */
@@ -72,18 +73,8 @@ test("A user sees what the server of the project does", async () => {
 });
 
 test("What it costs is as the settings say", async () => {
-  const { id } = await openstack("project", "show", name);
-  const last = new Date(Math.floor((Date.now() - 3 * period * 1000) / (period * 1000)) * period * 1000);
-  // As if the project had been rated up to now: it begins with the first hour of the month, one after the other.
-  const { password } = await secret("cloudkitty-database");
-  const values = [id, "project_id", "gnocchi", "gnocchi", last.toISOString().slice(0, 19).replace("T", " ")];
-  const state =
-    "identifier, scope_key, fetcher, collector, last_processed_timestamp, active, scope_activation_toggle_date";
-  const sql = `REPLACE INTO cloudkitty.cloudkitty_storage_states (${state}) VALUES (${values.map((value) => `"${value}"`).join()}, 1, NOW())`;
-  const { code, stderr } = await mariadb("cloudkitty", password!, sql);
-  assert.equal(code, 0, stderr);
-  await kubectl("rollout", "restart", "-n", namespace, "statefulset/cloudkitty-processor");
-  const total = await eventually("a price", 3 * period, async () => {
+  // The period ends, one more is waited for, and the processor looks once in each.
+  const total = await eventually("a price", 4 * period, async () => {
     const [summary] = await as<{ Rate: string }[]>(
       member,
       "--rating-api-version",
@@ -103,7 +94,44 @@ const rabbitmqctl = (list: string, ...columns: string[]) => {
   return kubectl("exec", "-n", namespace, "queue-server-0", "--", ...command);
 };
 
-test("Notifications that nobody reads leave the brokers room", async () => {
+test("Notifications that nobody reads leave the brokers room", async (context) => {
   assert.match(await rabbitmqctl("list_policies"), /"max-length-bytes":134217728/);
   assert.match(await rabbitmqctl("list_queues", "name", "policy"), /notifications\.info\s+quorum/);
+  const scale = (pods: number) =>
+    kubectl("scale", "-n", namespace, "deployment/ceilometer-notification", `--replicas=${pods}`);
+  const queue = async (column: string) =>
+    Number(/notifications\.info\s+(\d+)/.exec(await rabbitmqctl("list_queues", "name", column))![1]);
+  await scale(0);
+  context.after(async () => {
+    await rabbitmqctl("purge_queue", "notifications.info");
+    await scale(1);
+  });
+  await eventually("nobody reads", 120, async () => (await queue("consumers")) === 0);
+
+  const { spec } = await kubectlJson("get", "service", "queue", "-n", namespace);
+  const { password } = await secret("nova-queue");
+  const connection = await connect({
+    hostname: spec.clusterIP,
+    username: "nova",
+    password,
+    vhost: "ceilometer",
+  });
+  const channel = await connection.createConfirmChannel();
+  // Three times what the queue holds.
+  for (let mebibytes = 0; mebibytes < 384; mebibytes++) {
+    channel.sendToQueue("notifications.info", Buffer.alloc(2 ** 20));
+    await channel.waitForConfirms();
+  }
+  channel.on("error", () => {});
+  await assert.rejects(channel.get("notifications.info"), /ACCESS.REFUSED/);
+  await connection.close();
+  await eventually("it is full, and no more", 30, async () => {
+    // 128 of these, and a few small ones of the services.
+    const messages = await queue("messages");
+    return messages >= 120 && messages < 150;
+  });
+  await kubectl("exec", "-n", namespace, "queue-server-0", "--", "rabbitmq-diagnostics", "check_alarms");
+  context.diagnostic(
+    await kubectl("exec", "-n", namespace, "queue-server-0", "--", "du", "-sh", "/var/lib/rabbitmq/mnesia"),
+  );
 });

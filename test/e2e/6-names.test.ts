@@ -63,6 +63,30 @@ test("A floating address gets its name, and loses it when it goes", async () => 
   await eventually("nobody answers for the zone", 10, async () => !(await answersFor("example.org")));
 });
 
+test("A zone of another pool is known to the servers of that pool alone", async () => {
+  await up({
+    ...settings,
+    "genestack:designate": { pools: { internal: { nameServers: ["ns.internal.example"] } } },
+  });
+  // The local cluster has one address for clients outside, which the default pool has.
+  const { spec } = await kubectlJson("get", "service", "designate-pool-internal-public", "-n", namespace);
+  const internal = new Resolver({ timeout: 1000, tries: 1 });
+  internal.setServers([spec.clusterIP]);
+  await openstack(
+    "zone",
+    "create",
+    "inside.example.",
+    "--email",
+    "admin@example.org",
+    "--attributes",
+    "pool:internal",
+  );
+  const servers = await eventually("its answer", 10, () => internal.resolveNs("inside.example"));
+  assert.deepEqual(servers, ["ns.internal.example"]);
+  assert.equal(await answersFor("inside.example"), false);
+  await openstack("zone", "delete", "inside.example.");
+});
+
 test("Its databases go back alone, and the name server with them", async () => {
   const own = "example.com.";
   await openstack("zone", "create", "--email", "admin@example.org", own);

@@ -122,6 +122,7 @@ export async function eventually<T>(what: string, seconds: number, check: () => 
     }
     if (Date.now() > end)
       throw new Error(`${what}: not within ${seconds} s${last ? `; last error: ${String(last)}` : ""}`);
-    await new Promise((done) => setTimeout(done, 2000));
+    // A call of the client takes seconds of a processor from what is waited for.
+    await new Promise((done) => setTimeout(done, seconds < 300 ? 2000 : 10_000));
   }
 }

@@ -8,17 +8,16 @@ import type { Member } from "./member";
 
 type User = Pick<Member, "user" | "password">;
 
-/** Logs into Horizon, opens the list of servers, and waits for one. */
-export async function findInHorizon(page: Page, url: string, { user, password }: User, server: string) {
+/** Logs into Horizon, which opens the list of servers. */
+export async function logIntoHorizon(page: Page, url: string, { user, password }: User) {
   await page.goto(`${url}/auth/login/?next=/project/instances/`);
   await page.type("#id_username", user);
   await page.type("#id_password", password);
   await Promise.all([page.waitForNavigation(), page.click("#loginBtn")]);
-  await waitForRow(page, server, "Active");
 }
 
 /** The same in Skyline. */
-export async function findInSkyline(page: Page, url: string, { user, password }: User, server: string) {
+export async function logIntoSkyline(page: Page, url: string, { user, password }: User) {
   // The form is drawn anew, without what was typed, when the regions are known.
   await page.goto(`${url}/auth/login?referer=/compute/instance`, { waitUntil: "networkidle0" });
   // The name, with or without a domain.
@@ -26,5 +25,15 @@ export async function findInSkyline(page: Page, url: string, { user, password }:
   await name!.type(user);
   await page.type("#normal_login_password", password);
   await page.click(".login-form-button");
-  await waitForRow(page, server, "Active");
+  await page.waitForSelector(".login-form-button", { hidden: true });
 }
+
+/** Logs in, and waits for a server in the list. */
+const findAfter =
+  (logIn: typeof logIntoHorizon) => async (page: Page, url: string, user: User, server: string) => {
+    await logIn(page, url, user);
+    await waitForRow(page, server, "Active");
+  };
+
+export const findInHorizon = findAfter(logIntoHorizon);
+export const findInSkyline = findAfter(logIntoSkyline);

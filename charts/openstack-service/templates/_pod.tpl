@@ -47,7 +47,8 @@ securityContext:
 initContainers:
   {{- range $name, $container := $pod.init }}
   - name: {{ $name }}
-    {{- include "service.container" (dict "root" $root "pod" $pod "command" $container.command "image" $container.image) | nindent 4 }}
+    {{- $own := mergeOverwrite (deepCopy $pod) (pick $container "volumes") }}
+    {{- include "service.container" (dict "root" $root "pod" $own "command" $container.command "image" $container.image "privileges" $container.privileges) | nindent 4 }}
   {{- end }}
   {{- range $name, $command := $pod.beside }}
   - name: {{ $name }}
@@ -66,7 +67,7 @@ containers:
   {{- end }}
   {{- range $name, $sidecar := $pod.sidecars }}
   - name: {{ $name }}
-    {{- include "service.container" (dict "root" $root "pod" $sidecar "command" $sidecar.command) | nindent 4 }}
+    {{- include "service.container" (dict "root" $root "pod" $sidecar "command" $sidecar.command "privileges" $sidecar.privileges) | nindent 4 }}
     {{- with $sidecar.leave }}
     lifecycle:
       preStop:
@@ -86,7 +87,7 @@ volumes:
     {{- include "service.volume" (dict "root" $root "volume" $volume) | nindent 4 }}
   {{- end }}
   {{- end }}
-  {{- range $pod.sidecars }}
+  {{- range merge dict ($pod.init | default dict) ($pod.sidecars | default dict) }}
   {{- range $name, $volume := .volumes }}
   {{- if not (hasKey ($pod.volumes | default dict) $name) }}
   - name: {{ $name }}
@@ -96,7 +97,7 @@ volumes:
   {{- end }}
 {{- end }}
 
-{{/* Takes root, pod, command, and an image that is not the pod's. */}}
+{{/* Takes root, pod, command, and an image and privileges that are not the pod's. */}}
 {{- define "service.container" -}}
 image: {{ .image | default .pod.image | default .root.Values.image }}
 imagePullPolicy: IfNotPresent
@@ -132,8 +133,12 @@ volumeMounts:
     {{- end }}
   {{- end }}
 resources: {{ toJson (.pod.resources | default .root.Values.defaultResources) }}
-{{- $privileges := .pod.privileges | default dict }}
+{{- $privileges := .privileges | default .pod.privileges | default dict }}
 securityContext:
+  {{- if hasKey (.privileges | default dict) "user" }}
+  runAsNonRoot: {{ ne (int $privileges.user) 0 }}
+  runAsUser: {{ $privileges.user }}
+  {{- end }}
   {{- if $privileges.privileged }}
   privileged: true
   {{- else }}

@@ -153,8 +153,15 @@ rollingUpdate: { maxSurge: 0, maxUnavailable: {{ .maxUnavailable | default 1 }} 
 nodeSelector: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- $together := include "service.together" . }}
-{{- if or $nodes.without $together }}
+{{- if or $nodes.without $nodes.onePerNode $together }}
 affinity:
+  {{- if $nodes.onePerNode }}
+  podAntiAffinity:
+    requiredDuringSchedulingIgnoredDuringExecution:
+      - topologyKey: kubernetes.io/hostname
+        labelSelector:
+          matchLabels: {{- include "service.selector" . | nindent 12 }}
+  {{- end }}
   {{- with $nodes.without }}
   nodeAffinity:
     requiredDuringSchedulingIgnoredDuringExecution:

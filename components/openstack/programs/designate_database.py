@@ -4,9 +4,12 @@ designate-manage looks for the database elsewhere than the services, and needs o
 
 Usage: designate_database.py POOL [--restored]    POOL: as JSON; its servers are known by names inside the cluster
                                                   --restored: the name servers may have newer zones than the tables
+
+KEY in the environment is what the servers sign with, where the pool is not the default one.
 """
 
 import json
+import os
 import socket
 import sys
 
@@ -14,7 +17,7 @@ import sys
 import designate.cmd
 import designate.conf
 import sqlalchemy
-from designate import rpc, utils
+from designate import objects, rpc, utils
 from designate.central.service import Service
 from designate.manage.database import DatabaseCommands
 from designate.manage.pool import PoolCommands
@@ -25,6 +28,27 @@ class Pool(PoolCommands):
     def _setup(self, *_: bool) -> None:
         self.central_api = Service()
         self.central_api.notifier = rpc.get_notifier("central")
+
+    def _get_pool(self, pool_data: dict) -> objects.Pool:
+        """The service would wrap a PoolNotFound for its way through the queue."""
+        key = "id" if "id" in pool_data else "name"
+        return self.central_api.storage.find_pool(self.context, {key: pool_data[key]})
+
+    def _update_zones(self, pool: objects.Pool) -> None:
+        """It would give every zone the pool's masters, and so take their own from secondary zones."""
+
+    def _create_or_update_pool(self, pool_data: dict) -> None:
+        super()._create_or_update_pool(pool_data)
+        if "KEY" in os.environ:
+            name = pool_data["catalog_zone"]["catalog_zone_fqdn"].rstrip(".")
+            self._set_key(self._get_pool(pool_data), name, os.environ["KEY"])
+
+    def _set_key(self, pool: objects.Pool, name: str, secret: str) -> None:
+        storage = self.central_api.storage
+        for old in storage.find_tsigkeys(self.context, {"name": name}):
+            storage.delete_tsigkey(self.context, old.id)
+        key = objects.TsigKey(name=name, algorithm="hmac-sha256", secret=secret, scope="POOL", resource_id=pool.id)
+        storage.create_tsigkey(self.context, key)
 
     @staticmethod
     def _load_config(filename: str) -> list[dict]:

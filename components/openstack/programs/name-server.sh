@@ -2,6 +2,8 @@
 # Answers for the zones that a catalog zone names (RFC 9432), and keeps them.
 #
 #   name-server.sh FOLDER SOURCE CATALOG      SOURCE: host that has all of them, on port 53
+#
+# KEY in the environment signs what it asks there.
 set -eu
 folder=$1 source=$2 catalog=$3
 
@@ -27,5 +29,9 @@ options {
 };
 controls { };
 zone "$catalog" { type secondary; file "catalog"; primaries { $address; }; };
+END
+[ -z "${KEY:-}" ] || cat >>/tmp/named.conf <<END
+key "$catalog" { algorithm hmac-sha256; secret "$KEY"; };
+server $address { keys "$catalog"; };
 END
 exec named -g -c /tmp/named.conf

@@ -122,9 +122,10 @@ function needsOvn(octavia: ServiceView, cloud: CloudView): Broken[] {
   if (!neutron) return agent;
   const servers = withContainers(neutron, ({ files }) => files.includes("ml2_conf.ini"));
   // The provider works in the API, and its agent beside it.
+  const others = ["octavia-housekeeping", "octavia-worker", "octavia-health-manager"];
   const providers = withContainers(
     octavia,
-    (container) => container.replicas !== undefined && !runs("octavia-housekeeping")(container),
+    (container) => container.replicas !== undefined && !others.some((program) => runs(program)(container)),
   );
   return [
     ...agent,

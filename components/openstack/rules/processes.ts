@@ -24,6 +24,12 @@ export const forks: Record<string, (number | [group: string, option: string])[]>
     ["DEFAULT", "rpc_state_report_workers"],
   ],
   "octavia-worker": [["controller_worker", "workers"]],
+  // Processes despite their names, and what looks for lost amphorae.
+  "octavia-health-manager": [
+    ["health_manager", "health_update_threads"],
+    ["health_manager", "stats_update_threads"],
+    1,
+  ],
   "magnum-conductor": [["conductor", "workers"]],
   "barbican-worker": [["queue", "asynchronous_workers"]],
   "designate-central": [["service:central", "workers"]],
@@ -32,7 +38,7 @@ export const forks: Record<string, (number | [group: string, option: string])[]>
   "designate-mdns": [["service:mdns", "workers"]],
   // And what removes metrics.
   "gnocchi-metricd": [["metricd", "workers"], 1],
-  "cloudkitty-processor": [
+  "cloudkitty_processor.py": [
     ["orchestrator", "max_workers"],
     ["orchestrator", "max_workers_reprocessing"],
   ],

@@ -51,7 +51,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -94,7 +94,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -221,7 +221,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -274,7 +274,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -338,7 +338,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-d09e0a26a019
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-e9fff9bbfcbc
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -350,7 +350,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-d09e0a26a019
+  name: backup-before-e9fff9bbfcbc
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -394,7 +394,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -443,7 +443,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -504,7 +504,7 @@ spec:
         - emptyDir: {}
           name: work
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-key-56239b5a55b9
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-key-905bd92beabc
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -516,7 +516,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-key-56239b5a55b9
+  name: backup-key-905bd92beabc
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -551,7 +551,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false

@@ -103,7 +103,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -274,7 +274,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1
@@ -349,7 +349,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -401,7 +401,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-db-sync-851e4a894d33
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-db-sync-4e491e80bc44
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -413,7 +413,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-db-sync-851e4a894d33
+  name: barbican-db-sync-4e491e80bc44
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -465,7 +465,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -514,7 +514,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-kek-2cbcad20d831
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-kek-c8ac6fb3ebbb
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -526,7 +526,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-kek-2cbcad20d831
+  name: barbican-kek-c8ac6fb3ebbb
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -563,7 +563,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -620,7 +620,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-register-3b9033f39232
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-register-8696110ae3ce
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -632,7 +632,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-register-3b9033f39232
+  name: barbican-register-8696110ae3ce
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -679,7 +679,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false

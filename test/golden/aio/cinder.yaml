@@ -128,7 +128,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -406,7 +406,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -623,7 +623,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -846,7 +846,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -973,7 +973,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1
@@ -1069,7 +1069,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -1214,7 +1214,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -1276,7 +1276,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-f978b7710739
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-75cb6fff17c9
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1288,7 +1288,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-db-sync-f978b7710739
+  name: cinder-db-sync-75cb6fff17c9
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1364,7 +1364,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1415,7 +1415,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-6e65ad7fef09
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-29263f2854db
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1427,7 +1427,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-online-migrations-6e65ad7fef09
+  name: cinder-online-migrations-29263f2854db
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1503,7 +1503,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1554,7 +1554,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-fc7c0069cf55
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-d01ab3d2d345
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1566,7 +1566,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-fc7c0069cf55
+  name: cinder-register-d01ab3d2d345
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1613,7 +1613,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1658,7 +1658,7 @@ spec:
               - configMap:
                   name: cinder-register-programs-506e5630ea82
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-f2d9661c707c
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-e9ec23ff95f4
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1670,7 +1670,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-volume-types-f2d9661c707c
+  name: cinder-volume-types-e9ec23ff95f4
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1746,7 +1746,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false

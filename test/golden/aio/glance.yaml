@@ -123,7 +123,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -288,7 +288,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1
@@ -377,7 +377,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -429,7 +429,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-contract-cf348f46b45b
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-contract-e538c112a4d1
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -441,7 +441,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-db-contract-cf348f46b45b
+  name: glance-db-contract-e538c112a4d1
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -506,7 +506,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -555,7 +555,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-sync-9e02ba446b29
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-sync-4b7e05d964e7
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -567,7 +567,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-db-sync-9e02ba446b29
+  name: glance-db-sync-4b7e05d964e7
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -632,7 +632,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -689,7 +689,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-metadefs-308f1cde9f24
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-metadefs-33c32db6b4d4
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -701,7 +701,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-metadefs-308f1cde9f24
+  name: glance-metadefs-33c32db6b4d4
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -767,7 +767,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -816,7 +816,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-7759aa982b72
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-c789b6274404
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -828,7 +828,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-7759aa982b72
+  name: glance-register-c789b6274404
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -875,7 +875,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false

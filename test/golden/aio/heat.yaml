@@ -108,7 +108,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -351,7 +351,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -595,7 +595,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -706,7 +706,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1
@@ -746,7 +746,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1
@@ -833,7 +833,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -961,7 +961,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -1013,7 +1013,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-db-sync-8a9a097da947
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-db-sync-4abc9244d05c
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1025,7 +1025,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-db-sync-8a9a097da947
+  name: heat-db-sync-4abc9244d05c
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1090,7 +1090,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1139,7 +1139,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-encryption-29305d08e155
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-encryption-0c9cc9a0f340
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1151,7 +1151,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-encryption-29305d08e155
+  name: heat-encryption-0c9cc9a0f340
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1186,7 +1186,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1243,7 +1243,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-8d25c8ff0a71
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-8cf3c351c95b
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1255,7 +1255,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-register-8d25c8ff0a71
+  name: heat-register-8cf3c351c95b
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1308,7 +1308,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false

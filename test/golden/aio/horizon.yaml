@@ -100,7 +100,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -200,7 +200,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -309,7 +309,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1

@@ -92,7 +92,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -270,7 +270,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1
@@ -335,7 +335,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -381,7 +381,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -510,7 +510,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -623,7 +623,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -689,7 +689,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-bootstrap-c5ba65c168b3
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-bootstrap-99807bdd1c09
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -701,7 +701,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-bootstrap-c5ba65c168b3
+  name: keystone-bootstrap-99807bdd1c09
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -757,7 +757,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -828,7 +828,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-fef65773bbbd
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-1aca7f8a5243
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -840,7 +840,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-credential-setup-fef65773bbbd
+  name: keystone-credential-setup-1aca7f8a5243
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -884,7 +884,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -941,7 +941,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-contract-01216911b47d
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-contract-83a51bbbb738
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -953,7 +953,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-db-contract-01216911b47d
+  name: keystone-db-contract-83a51bbbb738
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -995,7 +995,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1044,7 +1044,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-sync-613ea9c765d7
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-sync-1ea2b6e7d0c0
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1056,7 +1056,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-db-sync-613ea9c765d7
+  name: keystone-db-sync-1ea2b6e7d0c0
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1098,7 +1098,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1147,7 +1147,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-297e48b6680c
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-dc2867313a41
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1159,7 +1159,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-297e48b6680c
+  name: keystone-deregister-dc2867313a41
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1221,7 +1221,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1278,7 +1278,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-fernet-setup-5d845a9858fd
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-fernet-setup-75e370b412a3
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1290,7 +1290,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-fernet-setup-5d845a9858fd
+  name: keystone-fernet-setup-75e370b412a3
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1334,7 +1334,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false

@@ -82,7 +82,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             privileged: true
@@ -289,7 +289,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -462,7 +462,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1
@@ -563,7 +563,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -632,7 +632,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-db-sync-372ef8430f36
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-db-sync-e3fe602fae53
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -644,7 +644,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-db-sync-372ef8430f36
+  name: neutron-db-sync-e3fe602fae53
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -716,7 +716,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -769,7 +769,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-8b587251cdf8
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-3b4c3e3cb45f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -781,7 +781,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-8b587251cdf8
+  name: neutron-register-3b4c3e3cb45f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -828,7 +828,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false

@@ -125,7 +125,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             privileged: true
@@ -258,7 +258,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             privileged: true
@@ -373,7 +373,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             privileged: true
@@ -579,7 +579,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             privileged: true
@@ -652,7 +652,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             privileged: true
@@ -901,7 +901,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1186,7 +1186,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1438,7 +1438,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1650,7 +1650,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1868,7 +1868,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1981,7 +1981,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1
@@ -2021,7 +2021,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1
@@ -2061,7 +2061,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1
@@ -2175,7 +2175,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -2320,7 +2320,7 @@ spec:
                 limits:
                   memory: 1Gi
                 requests:
-                  cpu: 20m
+                  cpu: 10m
                   memory: 64Mi
               securityContext:
                 allowPrivilegeEscalation: false
@@ -2380,7 +2380,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-1a75cbb328f4
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-361eb3b45005
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2392,7 +2392,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-db-sync-1a75cbb328f4
+  name: nova-api-db-sync-361eb3b45005
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2480,7 +2480,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -2529,7 +2529,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-3029d0c2a6c0
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-33254ae3c583
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2541,7 +2541,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-cells-3029d0c2a6c0
+  name: nova-cells-33254ae3c583
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2629,7 +2629,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -2686,7 +2686,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-6cf01892d7c1
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-fee76270909f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2698,7 +2698,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-db-sync-6cf01892d7c1
+  name: nova-db-sync-fee76270909f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2786,7 +2786,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -2835,7 +2835,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-5873d915d7a2
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-dcbeb0cb6852
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2847,7 +2847,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-discover-hosts-5873d915d7a2
+  name: nova-discover-hosts-dcbeb0cb6852
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2936,7 +2936,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -2985,7 +2985,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-02fff7a0f7d2
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-2aeef41826da
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2997,7 +2997,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-flavors-02fff7a0f7d2
+  name: nova-flavors-2aeef41826da
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3076,7 +3076,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -3133,7 +3133,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-d9850c20c8a2
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-c7e0c64771e6
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3145,7 +3145,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-online-migrations-d9850c20c8a2
+  name: nova-online-migrations-c7e0c64771e6
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3233,7 +3233,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -3282,7 +3282,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-d9cc0451f8e1
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-116fffe531c5
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3294,7 +3294,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-d9cc0451f8e1
+  name: nova-register-116fffe531c5
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3341,7 +3341,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false

@@ -75,7 +75,7 @@ spec:
             limits:
               memory: 2Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -135,7 +135,7 @@ spec:
             limits:
               memory: 2Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -254,7 +254,7 @@ spec:
             limits:
               memory: 2Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -385,7 +385,7 @@ spec:
             limits:
               memory: 2Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             privileged: true
@@ -424,7 +424,7 @@ spec:
             limits:
               memory: 2Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             privileged: true
@@ -543,7 +543,7 @@ spec:
             limits:
               memory: 2Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -709,7 +709,7 @@ spec:
             limits:
               memory: 2Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -875,7 +875,7 @@ spec:
             limits:
               memory: 2Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -963,7 +963,7 @@ spec:
           requests:
             storage: 1Gi
 ---
-# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-identity-ce79e4b24e9a
+# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-identity-38fae3d67464
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -975,7 +975,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-identity-ce79e4b24e9a
+  name: ovn-identity-38fae3d67464
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1010,7 +1010,7 @@ spec:
             limits:
               memory: 2Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -1056,7 +1056,7 @@ spec:
               - configMap:
                   name: ovn-identity-programs-a96bb037a528
 ---
-# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-schema-a24823542b42
+# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-schema-8e5147ff74d6
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1068,7 +1068,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-schema-a24823542b42
+  name: ovn-schema-8e5147ff74d6
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1106,7 +1106,7 @@ spec:
             limits:
               memory: 2Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false

@@ -103,7 +103,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -267,7 +267,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1
@@ -276,7 +276,7 @@ spec:
     kind: Deployment
     name: placement-api
 ---
-# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-db-sync-ef0775b2c5dd
+# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-db-sync-614ad3a62b0d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -288,7 +288,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-db-sync-ef0775b2c5dd
+  name: placement-db-sync-614ad3a62b0d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -341,7 +341,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -390,7 +390,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-register-bba02a62a3ba
+# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-register-9a813fea002b
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -402,7 +402,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-register-bba02a62a3ba
+  name: placement-register-9a813fea002b
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -449,7 +449,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false

@@ -99,7 +99,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -305,7 +305,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -414,7 +414,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1
@@ -454,7 +454,7 @@ spec:
     - resource:
         name: cpu
         target:
-          averageUtilization: 800
+          averageUtilization: 1600
           type: Utilization
       type: Resource
   minReplicas: 1
@@ -463,7 +463,7 @@ spec:
     kind: Deployment
     name: skyline-console
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-4504e6df62da
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-b15bfce89362
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -475,7 +475,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-db-sync-4504e6df62da
+  name: skyline-db-sync-b15bfce89362
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -530,7 +530,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false
@@ -593,7 +593,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-ed7a91f73c8f
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-75f4418d4d40
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -605,7 +605,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-register-ed7a91f73c8f
+  name: skyline-register-75f4418d4d40
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -652,7 +652,7 @@ spec:
             limits:
               memory: 1Gi
             requests:
-              cpu: 20m
+              cpu: 10m
               memory: 64Mi
           securityContext:
             allowPrivilegeEscalation: false

@@ -8,6 +8,7 @@ import { virtualises } from "../../../local/node-features";
 import { requirements } from "../../../local/paths";
 import { run } from "../../../local/run";
 import { project } from "../preview";
+import { machineInterface } from "./network";
 
 export { deployRamdisk } from "./ramdisk";
 
@@ -17,8 +18,6 @@ export interface Machine {
   controller: string;
   system: string;
   mac: string;
-  /** URL of the page that a guest on it serves. */
-  page: string;
   /** Turns machine and controller off, and forgets them. */
   remove: () => void;
 }
@@ -35,14 +34,21 @@ export async function startMachine(address: string): Promise<Machine> {
   const system = "6f1b5cb8-8a3c-4c2c-9df2-2f8e1f0a7b11";
   const mac = "52:54:00:ab:cd:01";
   const log = openSync(join(folder, "controller.log"), "a");
-  const args = [join(__dirname, "machine.py"), folder, address, system, mac, virtualises() ? "kvm" : "tcg"];
+  const args = [
+    join(__dirname, "machine.py"),
+    folder,
+    address,
+    system,
+    mac,
+    machineInterface,
+    virtualises() ? "kvm" : "tcg",
+  ];
   // A group of its own, which QEMU is in as well.
   const child = spawn(await emulator(), args, { stdio: ["ignore", log, log], detached: true });
   closeSync(log);
   return {
     controller: `http://${address}:8000`,
     ...{ system, mac },
-    page: `http://${address}:8088/`,
     remove: () => {
       process.kill(-child.pid!, "SIGKILL");
       rmSync(folder, { recursive: true });

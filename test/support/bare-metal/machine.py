@@ -1,8 +1,7 @@
 """A machine with a management controller that speaks Redfish: the emulator of sushy-tools, which runs QEMU while it is on.
 
-Usage: machine.py FOLDER ADDRESS SYSTEM MAC ACCELERATOR      FOLDER: has its `disk`, and gets what its serial console says
-                                                             ADDRESS: where the controller answers, on port 8000, and the
-                                                             machine itself
+Usage: machine.py FOLDER ADDRESS SYSTEM MAC TAP ACCELERATOR    FOLDER: has its `disk`, and gets what its serial console says
+                                                               ADDRESS: where the controller answers, on port 8000
 """
 
 import subprocess
@@ -11,9 +10,7 @@ import sys
 from sushy_tools.emulator import main
 from sushy_tools.emulator.resources.systems import fakedriver
 
-FOLDER, ADDRESS, SYSTEM, MAC, ACCELERATOR = sys.argv[1:]
-# The port of Ironic's agent, and one for the page that the guest serves.
-PORTS = {9999: 9999, 8088: 80}
+FOLDER, ADDRESS, SYSTEM, MAC, TAP, ACCELERATOR = sys.argv[1:]
 
 
 class Machine(fakedriver.FakeDriver):
@@ -28,16 +25,16 @@ class Machine(fakedriver.FakeDriver):
 
     def start(self) -> None:
         image, *_ = self.get_boot_image(SYSTEM, "Cd")
-        starts_from_cd = image and self.get_boot_device(SYSTEM) == "Cd"
-        forwards = "".join(f",hostfwd=tcp:{ADDRESS}:{port}-:{own}" for port, own in PORTS.items())
+        device = {"Cd": "d" if image else "c", "Pxe": "n"}.get(self.get_boot_device(SYSTEM), "c")
         self.process = subprocess.Popen(
             [
                 *["qemu-system-x86_64", "-accel", ACCELERATOR, "-m", "2048", "-smp", "2"],
                 *["-display", "none", "-serial", f"file:{FOLDER}/console.log"],
                 *["-drive", f"file={FOLDER}/disk,format=raw,if=virtio,cache=unsafe"],
-                *["-netdev", f"user,id=net{forwards}", "-device", f"virtio-net-pci,netdev=net,mac={MAC}"],
+                *["-netdev", f"tap,id=net,ifname={TAP},script=no,downscript=no"],
+                *["-device", f"virtio-net-pci,netdev=net,mac={MAC}"],
                 *(["-cdrom", image] if image else []),
-                *["-boot", "d" if starts_from_cd else "c"],
+                *["-boot", device],
             ]
         )
 

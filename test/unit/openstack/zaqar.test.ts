@@ -5,7 +5,7 @@ import { zaqar } from "../../../components/openstack/zaqar";
 import { around } from "./around";
 
 const surroundings = around({ release: "2025.1", proxyImage: "haproxy" });
-const args = { valkeyImage: "valkey", database: surroundings.database! };
+const args = { ...surroundings, valkeyImage: "valkey", database: surroundings.database! };
 const { workloads, files } = serviceValues(zaqar(args), surroundings);
 
 test("Nobody but Zaqar reaches the messages, and nobody without a token reaches Zaqar", () => {
@@ -28,4 +28,14 @@ test("Passwords are in variables, from which a file in memory is made", () => {
   const secrets = workloads.api!.env!.filter((variable) => "secret" in variable).map(({ name }) => name);
   assert.ok(secrets.includes("DATABASE_PASSWORD") && secrets.includes("STORE_PASSWORD"));
   assert.deepEqual(workloads.api!.command.slice(0, 2), ["sh", "/programs/zaqar.sh"]);
+});
+
+test("Where Zaqar runs more than once it asks three sentinels for its store, and else the one server", () => {
+  const urlOf = ({ api }: typeof workloads) =>
+    JSON.stringify(api!.env!.find(({ name }) => name === "STORE_URL"));
+  assert.deepEqual([workloads.store!.replicas, workloads.sentinel!.replicas], [3, 3]);
+  assert.match(urlOf(workloads), /@(zaqar-sentinel-\d\.openstack\.svc:26379,?){3}\?.*master=primary/);
+  const small = serviceValues(zaqar({ ...args, replicas: { min: 1, max: 3 } }), surroundings).workloads;
+  assert.deepEqual([small.store!.replicas, small.sentinel], [1, undefined]);
+  assert.match(urlOf(small), /@zaqar-store-0\.openstack\.svc:6379\?socket_timeout=5"/);
 });

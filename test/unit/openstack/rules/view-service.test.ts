@@ -80,7 +80,7 @@ test("a container has as many processes as its command and its options say", () 
 
 test("the options that say the number of processes exist", () => {
   for (const [program, parts] of Object.entries(forks)) {
-    const service = catalogue.service(program.split("-")[0]!);
+    const service = catalogue.service(program.split(/[-_]/)[0]!);
     for (const [group, option] of parts.filter((part) => typeof part === "object"))
       assert.ok(
         service!.releases.some((release) =>
