@@ -40,7 +40,7 @@ tools: node_modules/.ready ## build the tools (pulumi, kubectl, helm) without st
 charts: node_modules/.ready ## put the operators' charts into charts/vendor
 	@$(local) charts
 
-test: node_modules/.ready ## linters, unit, plugins, golden, catalogue, conformance, end-to-end tests; LEVELS="unit golden" runs some, MINUTES=60 begins none later
+test: node_modules/.ready ## linters, unit, services, plugins, golden, catalogue, conformance, end-to-end tests; LEVELS="unit golden" runs some, MINUTES=60 begins none later
 	@$(local) test $(LEVELS)
 
 lint: node_modules/.ready ## types, formatting, and linters on the files that are newer than they are
@@ -66,7 +66,7 @@ load: export LOAD_SECONDS = $(SECONDS)
 load: node_modules/.ready ## many clients at once on the running cloud; CLIENTS=30, SECONDS=20, SERVICES="neutron nova", RECORDS=2000
 	@$(local) load --stack $(STACK) --clients="$$CLIENTS" --seconds="$$LOAD_SECONDS" --services="$$SERVICES" --records="$$RECORDS"
 
-bench: node_modules/.ready ## print the figures of this machine: times, objects, memory; of STACK=base drills as well
+bench: node_modules/.ready ## print the figures of this machine: times, objects, memory; of STACK=base drills as well; SERVICES=all or "octavia zaqar"
 	@$(local) bench --stack $(STACK)
 
 golden: node_modules/.ready ## write test/golden anew, for review with git diff

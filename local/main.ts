@@ -19,7 +19,7 @@ const usage = `usage: node --import tsx local/main.ts COMMAND
   up [--stack aio|base] [--cluster local|current] [--nodes 1..${maximumNodes}]
   down | destroy | distclean | status | tools | charts
   bench [--stack aio|base]
-  test [lint|unit|golden|plugins|catalogue|conformance|e2e ...]
+  test [lint|unit|services|golden|plugins|catalogue|conformance|e2e ...]
   load [--clients N] [--seconds N] [--services "keystone nova ..."] [--records N] [--stack aio|base]
   tempest [smoke|identity|image|compute|network|volume|REGEX ...]
 \`make help\` says what they do.`;
@@ -35,7 +35,7 @@ const commands: Record<string, (args: string[]) => unknown> = {
   test: (args) => test(args, minutesOf(process.env.MINUTES)),
   tempest: (args) => testCloud(args.flatMap((arg) => arg.split(" ").filter(Boolean))),
   load: (args) => load(loadOptions(args)),
-  bench: (args) => bench(stackOf(args)),
+  bench: (args) => bench(stackOf(args), process.env.SERVICES?.match(/\w+/g) ?? []),
 };
 
 function stackOf(args: string[]): string {

@@ -4,17 +4,22 @@ import { availableParallelism } from "node:os";
 import { join, relative } from "node:path";
 import { UserError } from "../components/error";
 import { didYouMean } from "../components/nearest";
+import { serviceNames } from "../settings/schema";
 import { down } from "./down";
+import { withEmptyCluster } from "./empty-cluster";
 import { lint } from "./lint";
 import { clusterRuns } from "./node";
 import { project } from "./paths";
 import { duration } from "./progress";
+import { servicesOverlay } from "./services-overlay";
 import { prepareTools, up } from "./up";
 
 /** The levels in the order of their cost; what each needs is set up by `main job` before it. */
 const levels = [
   "lint",
   "unit",
+  // Before cheaper ones: where time is short, every service has been called.
+  "services",
   "plugins",
   "golden",
   "catalogue",
@@ -29,6 +34,7 @@ type Level = (typeof levels)[number];
 const limits: Record<Level, number> = {
   lint: 1200,
   unit: 1800,
+  services: 900,
   plugins: 1800,
   golden: 1200,
   // Among them the installation of the packages of five releases.
@@ -74,7 +80,9 @@ export async function test(asked: string[], minutes = Infinity): Promise<void> {
       await up({ stack: "base", cluster: "local" });
       report.push(`up of base: ${duration(start)}`);
     }
-    const { failed, late } = await runFiles(level, env, isLate);
+    const { failed, late } = await (level === "services" && !isLate()
+      ? runOnAllServices(env)
+      : runFiles(level, env, isLate));
     const outcome = failed.length === 0 ? "passed" : `FAILED (${failed.join(", ")})`;
     report.push(`${level}: ${outcome}, ${duration(start)}`);
     if (late.length > 0) report.push(`${level}: NOT RUN for lack of time: ${late.join(", ")}`);
@@ -83,6 +91,14 @@ export async function test(asked: string[], minutes = Infinity): Promise<void> {
   if (!ranBefore && clusterRuns()) await down();
   console.log(`\n${report.join("\n")}`);
 }
+
+/** On a cloud of its own: services that come and go leave their data behind. */
+const runOnAllServices = (env: Record<string, string>): ReturnType<typeof runFiles> =>
+  withEmptyCluster(async () => {
+    const overlay = servicesOverlay(serviceNames);
+    await up({ stack: "aio", cluster: "local", overlay });
+    return runFiles("services", { ...env, GENESTACK_OVERLAY: overlay }, () => false);
+  });
 
 /** Unit tests run in one go; the files of every other level one after the other, for they share a machine. */
 async function runFiles(

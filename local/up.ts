@@ -50,6 +50,8 @@ export interface UpOptions {
   cluster: Cluster;
   /** Of the local cluster. Default: as many as it has, or as the stack needs. */
   nodes?: number;
+  /** Settings over those of the stack, as GENESTACK_OVERLAY names them. Default: those of the cluster. */
+  overlay?: string;
 }
 
 /** The recipe of `make up`. Every step is skipped when its result is there. */
@@ -59,6 +61,7 @@ export function up(options: UpOptions): Promise<void> {
     const local = options.cluster === "local";
     const nodes = local ? nodesOf(nodesToStart(options.nodes, nodeCount(), leastNodes(options.stack))) : [];
     const env = await prepareTools(options.cluster, nodes);
+    if (options.overlay) env.GENESTACK_OVERLAY = options.overlay;
     const stack = { name: options.stack, env };
     await prepareStack(stack);
     const settings = await stackSettings(stack);

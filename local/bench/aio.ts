@@ -81,7 +81,7 @@ async function diskOf(...folders: string[]): Promise<string> {
 
 const goCaches = async () => (await run("go", ["env", "GOCACHE", "GOMODCACHE"])).trim().split("\n");
 
-async function sizes(env: Record<string, string>): Promise<Figures> {
+export async function sizes(env: Record<string, string>): Promise<Figures> {
   const file = join(stateBackend("local"), ".pulumi", "stacks", "genestack", "aio.json");
   const { deployment } = JSON.parse(
     await run("pulumi", ["stack", "export", "--stack", "aio"], { cwd: project, env }),

@@ -1,0 +1,35 @@
+import { existsSync, renameSync } from "node:fs";
+import { UserError } from "../components/error";
+import { destroyCluster, down } from "./down";
+import { state } from "./paths";
+import { forgetSalts } from "./stack";
+import { prepareTools } from "./up";
+
+const aside = `${state}.aside`;
+
+/** For work on a cluster that starts from nothing. One that is there is stopped meanwhile, and its data comes back afterwards. */
+export async function withEmptyCluster<T>(work: () => Promise<T>): Promise<T> {
+  await setAside();
+  try {
+    return await work();
+  } finally {
+    await bringBack();
+  }
+}
+
+async function setAside(): Promise<void> {
+  if (existsSync(aside))
+    throw new UserError(`${aside} holds the data of a cluster that an earlier bench or test set aside`, {
+      remedy: `make destroy && mv ${aside} ${state}`,
+    });
+  await down();
+  await forgetSalts();
+  renameSync(state, aside);
+}
+
+async function bringBack(): Promise<void> {
+  await destroyCluster();
+  renameSync(aside, state);
+  await prepareTools();
+  console.log("  the cluster that was there is as it was, and stopped; make up starts it");
+}
