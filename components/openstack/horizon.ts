@@ -95,6 +95,10 @@ export function horizon({
           { name: "DJANGO_SETTINGS_MODULE", value: "openstack_dashboard.settings" },
           { name: "PYTHONPATH", value: "/programs" },
           { name: "OS_SETTINGS__SECRET_KEY", secret: "horizon-secret-key", key: "password" },
+          // Its plugin asks Keystone at every page whether the cloud has the service.
+          ...(services.some(({ service }) => service === "masakari")
+            ? [{ name: "LOCAL_PLUGINS", value: "masakaridashboard" }]
+            : []),
         ],
         volumes: { programs: { path: "/programs", files: ["local.py", "horizon_login.py"] } },
       },

@@ -94,11 +94,13 @@ const panels = {
     "/project/load_balancer/": "Create Load Balancer",
     "/project/clusters": "Create Cluster",
     "/admin/ironic/": "Enroll Node",
+    "/masakaridashboard/segments/": "Create Segment",
   },
   skyline: {
     "/network/dns/zones": "Create Zone",
     "/network/load-balancers": "Create Loadbalancer",
     "/container-infra/clusters": "Create Cluster",
+    "/ha/segments-admin": "Create Segment",
   },
 };
 

@@ -2,7 +2,8 @@
 
 Ahead of Horizon's own one, which lies in the image, by PYTHONPATH. To what local_settings.py says, it adds what no file
 can say for every image: secrets from the environment, as OS_SETTINGS__<NAME>, and the dashboards of other services that
-are installed, whose files their installation guides tell to copy into Horizon.
+are installed, whose files their installation guides tell to copy into Horizon. One that keeps these in its folder
+`local` is loaded only where LOCAL_PLUGINS names it.
 """
 
 import importlib
@@ -56,9 +57,10 @@ def complete(settings):
     from openstack_dashboard import defaults
 
     for plugin, folder in plugins():
-        if (folder / "enabled").is_dir():
-            openstack_dashboard.local.enabled.__path__.append(str(folder / "enabled"))
-        for name, value in snippets(folder).items():
+        files = folder / "local" if plugin in os.environ.get("LOCAL_PLUGINS", "").split() else folder
+        if (files / "enabled").is_dir():
+            openstack_dashboard.local.enabled.__path__.append(str(files / "enabled"))
+        for name, value in snippets(files).items():
             vars(settings).setdefault(name, value)
         policy_files(defaults, folder)
     own_policies(defaults.POLICY_FILES)

@@ -274,7 +274,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-dashboard-programs-47bea09e121b
+                  name: horizon-dashboard-programs-6d0a9865ac59
         - emptyDir: {}
           name: state
 ---
@@ -318,7 +318,7 @@ spec:
     kind: Deployment
     name: horizon-dashboard
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-47bea09e121b
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-6d0a9865ac59
 apiVersion: v1
 data:
   horizon_login.py: |
@@ -352,7 +352,8 @@ data:
 
     Ahead of Horizon's own one, which lies in the image, by PYTHONPATH. To what local_settings.py says, it adds what no file
     can say for every image: secrets from the environment, as OS_SETTINGS__<NAME>, and the dashboards of other services that
-    are installed, whose files their installation guides tell to copy into Horizon.
+    are installed, whose files their installation guides tell to copy into Horizon. One that keeps these in its folder
+    `local` is loaded only where LOCAL_PLUGINS names it.
     """
 
     import importlib
@@ -406,9 +407,10 @@ data:
         from openstack_dashboard import defaults
 
         for plugin, folder in plugins():
-            if (folder / "enabled").is_dir():
-                openstack_dashboard.local.enabled.__path__.append(str(folder / "enabled"))
-            for name, value in snippets(folder).items():
+            files = folder / "local" if plugin in os.environ.get("LOCAL_PLUGINS", "").split() else folder
+            if (files / "enabled").is_dir():
+                openstack_dashboard.local.enabled.__path__.append(str(files / "enabled"))
+            for name, value in snippets(files).items():
                 vars(settings).setdefault(name, value)
             policy_files(defaults, folder)
         own_policies(defaults.POLICY_FILES)
@@ -474,7 +476,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-dashboard-programs-47bea09e121b
+  name: horizon-dashboard-programs-6d0a9865ac59
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-0784f181ecf5

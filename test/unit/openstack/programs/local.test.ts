@@ -17,6 +17,8 @@ const files = {
   "etc/glance.yaml": "add_image: role:member\n",
   "openstack_dashboard/local/__init__.py": "",
   "openstack_dashboard/local/enabled/__init__.py": "",
+  "masakaridashboard/__init__.py": "",
+  "masakaridashboard/local/enabled/_50_masakari.py": "",
   "heat_dashboard/__init__.py": "",
   "heat_dashboard/enabled/_1610_stacks.py": "PANEL = 'stacks'\n",
   "heat_dashboard/conf/heat.yaml": "",
@@ -59,5 +61,15 @@ test(
         orchestration: join(folder, "heat_dashboard/conf/heat.yaml"),
       },
     ]);
+  },
+);
+
+test(
+  "A plugin with its files under `local` is loaded where it is named, and only there",
+  { skip },
+  async () => {
+    const load = ["-c", "import local, openstack_dashboard.local.enabled._50_masakari"];
+    assert.match((await python(load, { PYTHONPATH: folder })).stderr, /No module named .*_50_masakari/);
+    assert.equal((await python(load, { PYTHONPATH: folder, LOCAL_PLUGINS: "masakaridashboard" })).stderr, "");
   },
 );
