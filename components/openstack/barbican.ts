@@ -37,6 +37,7 @@ export function barbican({ publicUrl }: Pick<BarbicanArgs, "publicUrl">) {
       }),
     },
     secrets: { kek: "filled" },
+    checksUpgrades: true,
     migrations: { "db-sync": [manage, "upgrade"] },
     jobs: { kek: { ...keysPod("fill", kek.secret, kek.file, kek.text), accounts: false } },
     cronJobs: {

@@ -180,6 +180,7 @@ export function cinder({
     claims: storage.claims,
     secrets: tenant?.secrets,
     identity: tenant?.identity,
+    checksUpgrades: true,
     migrations: { "db-sync": [manage, "db", "sync"] },
     jobs: {
       "volume-types": { command: pythonCommand("volume_types.py", ...names), dependsOn: ["Job/db-sync"] },

@@ -45,6 +45,8 @@ export interface ServiceDescription<Options = Configuration> {
   workloads: Record<string, Workload>;
   /** Who may do what, where the service's own rules are not what users of this cloud expect. */
   policies?: Policies;
+  /** Whether `<name>-status upgrade check` is asked before the migrations of an upgrade. Default: false. */
+  checksUpgrades?: boolean;
   /** Jobs that must be done before the workloads start or change, one after the other. Repeating them does no harm. */
   migrations: Record<string, string[]>;
   /** Further Jobs before the workloads. Repeating them does no harm. */

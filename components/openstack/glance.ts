@@ -79,6 +79,7 @@ export function glance({
     },
     texts,
     claims,
+    checksUpgrades: true,
     migrations: {
       "db-sync": ["sh", "/programs/glance_db.sh"],
       // Names of the properties that images may have.

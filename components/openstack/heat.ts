@@ -85,6 +85,7 @@ export function heat({
       users: { [domainAdmin]: { secret: "domain-admin", roles: ["admin"], at: { domain } } },
     },
     secrets: { "domain-admin": "password", encryption: "filled" },
+    checksUpgrades: true,
     migrations: { "db-sync": [manage, "db_sync"] },
     jobs: { encryption: { ...keysPod("fill", encryption.secret, encryption.key, "{hex}"), accounts: false } },
     cronJobs: {

@@ -64,6 +64,7 @@ export function masakari({
       },
       ...instances?.workloads,
     },
+    checksUpgrades: true,
     migrations: { "db-sync": [`${environment}/bin/masakari-manage`, "db", "sync"] },
     // Nova.
     peers: [8774],

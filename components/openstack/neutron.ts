@@ -56,6 +56,7 @@ export function neutron(args: NeutronSurroundings) {
     messaging: true,
     clients: ["nova", "placement", ...(args.named ? ["designate"] : [])],
     workloads: { ...neutronWorkloads(args), "metadata-agent": metadataAgent(args, metadata) },
+    checksUpgrades: true,
     // Whatever a release removes from the schema stayed in Newton's (2016): before the rollout is the time for all of it.
     migrations: {
       "db-sync": [

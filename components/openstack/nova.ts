@@ -144,6 +144,7 @@ export function nova(args: NovaSurroundings) {
       ...computeWorkloads(compute, computeGroups),
       ...machines?.workloads,
     },
+    checksUpgrades: true,
     migrations: {
       "api-db-sync": manage("api_db", "sync"),
       cells: pythonCommand("cells.py", `${environment}/bin/nova-manage`),

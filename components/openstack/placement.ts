@@ -19,6 +19,7 @@ export const placement = {
   catalog: [{ type: "placement", name: "placement", workload: "api" }],
   databases: { placement: "placement_database" },
   workloads: { api: wsgi("placement.wsgi:init_application", { port: 8778, health: "/" }) },
+  checksUpgrades: true,
   migrations: { "db-sync": [`${environment}/bin/placement-manage`, "db", "sync"] },
   config: config("placement", {
     // Otherwise instances that are asked for at once all go to the same host first.

@@ -16,6 +16,7 @@ import { podValues, volumesOf, workloadValues } from "./pod-values";
 import { needsRegistration, REGISTRATION, registrationFile, registrationJob } from "./registration";
 import { sharedConfiguration } from "./shared-config";
 import type { Surroundings } from "./surroundings";
+import { upgradeCheck } from "./upgrade-check";
 import { type EnvValues, type PodValues, type ResourceValues, type ServiceValues, values } from "./values";
 
 /** Of every container whose service's settings say nothing else. */
@@ -136,14 +137,18 @@ function files(
 /** Each migration waits for the one before it; other Jobs say themselves what they wait for. */
 function jobValues(
   description: ServiceDescription,
-  { keystone }: Surroundings,
+  around: Surroundings,
   pod: (part: Pod) => PodValues,
 ): Record<string, PodValues> {
   const { migrations, jobs = {} } = description;
-  const names = Object.keys(migrations);
-  const chain = names.map((name, index): [string, PodValues] => [
+  const { keystone } = around;
+  const steps = Object.entries({
+    ...upgradeCheck(description, around),
+    ...mapValues(migrations, (command) => ({ command })),
+  });
+  const chain = steps.map(([name, step], index): [string, PodValues] => [
     name,
-    pod({ command: migrations[name]!, dependsOn: index > 0 ? [`Job/${names[index - 1]}`] : [] }),
+    pod({ ...step, dependsOn: index > 0 ? [`Job/${steps[index - 1]![0]}`] : [] }),
   ]);
   return {
     ...Object.fromEntries(chain),
