@@ -48,6 +48,9 @@ config:
   genestack:restore:
     description: "The restore point whose data the cloud is to have: point, at. Written by genestack restore."
     default: {}
+  genestack:monitoring:
+    description: "Metrics, alerts and dashboards: enabled, retention, storage.size, operator.install, operator.patches, exporters.patches, patches."
+    default: {}
   genestack:containers:
     description: "Of services that do not say so: requests.cpu and requests.memory, autoscaleAt, a percentage of the CPU."
     default: {}

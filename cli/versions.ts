@@ -20,8 +20,8 @@ exit code: 0 where all runs as declared, otherwise 1`,
     const { readPods } = await import("./versions/pods");
     const { componentsOf, reportOf } = await import("./versions/components");
     const { packagesIn } = await import("./versions/packages");
-    const [settings, pods] = await Promise.all([settingsOf(values.stack), readPods()]);
-    const components = componentsOf(settings, pods);
+    const settings = await settingsOf(values.stack);
+    const components = componentsOf(settings, await readPods(settings));
     const packages = values.packages ? await packagesIn(components) : undefined;
     const found = components.map((component) => ({
       ...component,

@@ -18,7 +18,8 @@ import { createBackups } from "./backups";
 import { type Controllers, createControllers } from "./controllers";
 import { createGateway } from "./gateway";
 import { pullImages, pullSecret, pullSecretName } from "./image-pull-secret";
-import { namespaceObject } from "./namespace";
+import { createMonitoring } from "./monitoring/create";
+import { monitoringNamespace, type NamespaceName, namespaceObject } from "./namespace";
 import { checkServices } from "./openstack";
 import { fixedVolumes, preflight } from "./preflight";
 import { hasLog } from "./openstack/backups/target";
@@ -157,6 +158,10 @@ export class Cloud extends pulumi.ComponentResource {
       ...{ openstack, priority, database, queue, cache, backups, gateway, internalTls },
       ...{ priorityClassName, parent: this },
     });
+    if (settings.monitoring.enabled) {
+      const namespace = this.createNamespace(monitoringNamespace, settings);
+      createMonitoring(chosen, { database, queue, services, internalTls }, on(namespace, mariadbOperator));
+    }
     prepared = Object.values(services).map((service) => service.prepared);
     const { region } = settings;
     const { keystone } = services;
@@ -242,7 +247,7 @@ export class Cloud extends pulumi.ComponentResource {
    * With the namespace of the cloud its databases, images and keys go. What is in it waits for the log-in to the registry of
    * images as well, where there is one.
    */
-  private createNamespace(name: "openstack" | "operators", settings: Settings): pulumi.Resource {
+  private createNamespace(name: NamespaceName, settings: Settings): pulumi.Resource {
     const options = { parent: this, retainOnDelete: settings.retainData };
     const namespace = registerObject(name, namespaceObject(name), options);
     const secret = pullSecret(name, settings);

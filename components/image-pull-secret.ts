@@ -17,6 +17,8 @@ const makePods = new Set([
   ...["Backup", "ExternalMariaDB", "MariaDB", "MaxScale", "PhysicalBackup", "Restore", "SqlJob"].map(
     (kind) => `${mariadbGroup}/${kind}`,
   ),
+  "monitoring.coreos.com/Alertmanager",
+  "monitoring.coreos.com/Prometheus",
   "rabbitmq.com/RabbitmqCluster",
 ]);
 

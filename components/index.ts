@@ -6,4 +6,5 @@ export type { SettingsInput } from "../settings/schema";
 export { HelmChart, type HelmChartArgs, type Patch } from "./chart";
 export { Cloud, type CloudArgs } from "./cloud";
 export * from "./infrastructure";
+export * from "./monitoring";
 export * from "./openstack";

@@ -1,5 +1,8 @@
 import type { KubeObject } from "./chart";
 
+/** Not `monitoring`, which many clusters have for their own. */
+export const monitoringNamespace = "openstack-monitoring";
+
 /**
  * What pods of each namespace may do, as its label says: Kubernetes refuses others, and a cluster whose default is stricter
  * takes these. https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -8,10 +11,13 @@ const podSecurity = {
   // Networks and instances are made on the nodes themselves.
   openstack: "privileged",
   operators: "restricted",
+  [monitoringNamespace]: "restricted",
 };
 
+export type NamespaceName = keyof typeof podSecurity;
+
 /** A namespace of the cloud. */
-export const namespaceObject = (name: keyof typeof podSecurity): KubeObject => ({
+export const namespaceObject = (name: NamespaceName): KubeObject => ({
   apiVersion: "v1",
   kind: "Namespace",
   metadata: {

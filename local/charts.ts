@@ -10,6 +10,7 @@ const mariadb = "25.10.4";
 const rabbitmq = "2.22.1";
 const envoyGateway = "1.9.1";
 const certManager = "1.21.3";
+const prometheusOperator = "0.93.0";
 
 /** A chart that comes with the release of an operator: its folder name, and what fills it. */
 const charts: Record<string, (folder: string) => Promise<void>> = {
@@ -20,6 +21,7 @@ const charts: Record<string, (folder: string) => Promise<void>> = {
   [`gateway-crds-helm-${envoyGateway}`]: gatewayCrds,
   [`cert-manager-${certManager}`]: certManagerChart,
   [`cert-manager-crds-${certManager}`]: certManagerCrds,
+  [`prometheus-operator-crds-${prometheusOperator}`]: prometheusOperatorCrds,
 };
 
 /** Fills charts/vendor from the operators' Go modules, at the versions that go.sum pins. */
@@ -93,6 +95,12 @@ async function certManagerChart(folder: string): Promise<void> {
 async function certManagerCrds(folder: string): Promise<void> {
   const chart = { name: "cert-manager-crds", version: certManager };
   writeCrdsChart(folder, chart, [join(await certManagerModule(), "deploy", "crds")]);
+}
+
+async function prometheusOperatorCrds(folder: string): Promise<void> {
+  const module = await goModule("local/go/monitoring", "github.com/prometheus-operator/prometheus-operator");
+  const chart = { name: "prometheus-operator-crds", version: prometheusOperator };
+  writeCrdsChart(folder, chart, [join(module, "example", "prometheus-operator-crd")]);
 }
 
 /** CRDs are a chart of their own here, installed before: the dependency on them goes. */

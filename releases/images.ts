@@ -28,6 +28,13 @@ export interface Images {
   certManagerCainjector: string;
   /** The page by which a name is proven to an authority. */
   certManagerAcmesolver: string;
+  prometheus: string;
+  alertmanager: string;
+  blackboxExporter: string;
+  mysqldExporter: string;
+  kubeStateMetrics: string;
+  prometheusOperator: string;
+  prometheusConfigReloader: string;
   /** The image of one OpenStack component at a release. */
   openstack(component: Component, release: Release): string;
 }
@@ -68,6 +75,25 @@ const published: Record<Exclude<keyof Images, "openstack">, [home: string, name:
   certManagerWebhook: certManager("webhook"),
   certManagerCainjector: certManager("cainjector"),
   certManagerAcmesolver: certManager("acmesolver"),
+  prometheus: ["quay.io/prometheus", "prometheus:v2.53.3", "prometheus:2.53"],
+  alertmanager: ["quay.io/prometheus", "alertmanager:v0.28.1", "alertmanager:0.28"],
+  blackboxExporter: ["quay.io/prometheus", "blackbox-exporter:v0.26.0", "blackbox-exporter:0.26"],
+  mysqldExporter: ["quay.io/prometheus", "mysqld-exporter:v0.17.2", "mysqld-exporter:0.17"],
+  kubeStateMetrics: [
+    "registry.k8s.io/kube-state-metrics",
+    "kube-state-metrics:v2.20.0",
+    "kube-state-metrics:2.20.0",
+  ],
+  prometheusOperator: [
+    "quay.io/prometheus-operator",
+    "prometheus-operator:v0.93.0",
+    "prometheus-operator:0.93.0",
+  ],
+  prometheusConfigReloader: [
+    "quay.io/prometheus-operator",
+    "prometheus-config-reloader:v0.93.0",
+    "prometheus-config-reloader:0.93.0",
+  ],
 };
 
 /**
@@ -129,6 +155,13 @@ export function images(registry = ""): Images {
     certManagerWebhook: reference("certManagerWebhook"),
     certManagerCainjector: reference("certManagerCainjector"),
     certManagerAcmesolver: reference("certManagerAcmesolver"),
+    prometheus: reference("prometheus"),
+    alertmanager: reference("alertmanager"),
+    blackboxExporter: reference("blackboxExporter"),
+    mysqldExporter: reference("mysqldExporter"),
+    kubeStateMetrics: reference("kubeStateMetrics"),
+    prometheusOperator: reference("prometheusOperator"),
+    prometheusConfigReloader: reference("prometheusConfigReloader"),
     openstack: (component, release) => pinned(openstackImage(component, release, registry)),
   };
 }

@@ -53,16 +53,27 @@ const certManager = [
   "certManagerAcmesolver",
 ] as const;
 
+const monitors = [
+  "prometheus",
+  "alertmanager",
+  "blackboxExporter",
+  "mysqldExporter",
+  "kubeStateMetrics",
+] as const;
+const prometheusOperator = ["prometheusOperator", "prometheusConfigReloader"] as const;
+
 /** Images that not every cloud runs. */
 const companions = [
   ...(["apache", "bind", "valkey", "ovn", "openvswitch", "libvirt", "envoyGateway", "envoy"] as const),
   ...certManager,
+  ...monitors,
+  ...prometheusOperator,
 ];
 type Companion = (typeof companions)[number];
 
 /** What runs beside the services' own images, with these settings. */
 function companionsOf(settings: Settings): Companion[] {
-  const { services, keystone, gateway } = settings;
+  const { services, keystone, gateway, monitoring } = settings;
   const { driver } = computeOf(settings);
   const hasProviders = Object.keys(keystone.identityProviders ?? {}).length > 0;
   return [
@@ -73,6 +84,8 @@ function companionsOf(settings: Settings): Companion[] {
     ...(services.includes("nova") && driver === "libvirt" ? (["libvirt"] as const) : []),
     ...(installsGateway(gateway) ? (["envoyGateway", "envoy"] as const) : []),
     ...(installsCertManager(settings) ? certManager : []),
+    ...(monitoring.enabled ? monitors : []),
+    ...(monitoring.enabled && monitoring.operator.install ? prometheusOperator : []),
   ];
 }
 

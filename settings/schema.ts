@@ -213,6 +213,20 @@ export const schema = z.strictObject({
       autoscaleAt: z.int().min(1).optional(),
     })
     .default({}),
+  /** Metrics, alerts and dashboards. */
+  monitoring: z
+    .strictObject({
+      enabled: z.boolean().default(false),
+      retention: z
+        .string()
+        .regex(/^[1-9]\d*[hdwy]$/, "a time such as 48h, 15d, 8w or 1y")
+        .default("15d"),
+      storage: z.strictObject({ size: size.default("20Gi") }).prefault({}),
+      operator: z.strictObject({ install: z.boolean().default(true), patches }).prefault({}),
+      exporters: z.strictObject({ patches }).default({}),
+      patches,
+    })
+    .prefault({}),
   mariadbOperator: operator.default({}),
   rabbitmqOperators: operator.default({}),
   database: z

@@ -1,5 +1,7 @@
 import { UserError } from "../../components/error";
+import { monitoringNamespace } from "../../components/namespace";
 import { run } from "../../local/run";
+import type { Settings } from "../../settings/schema";
 
 /** A container that runs, or is to run. */
 export interface RunningContainer {
@@ -24,11 +26,9 @@ interface Pod {
   };
 }
 
-/** The namespaces of a cloud. */
-const namespaces = ["openstack", "operators"];
-
 /** All containers of a cloud but those of Jobs, which have ended or will. */
-export async function readPods(): Promise<RunningContainer[]> {
+export async function readPods({ monitoring }: Settings): Promise<RunningContainer[]> {
+  const namespaces = ["openstack", "operators", ...(monitoring.enabled ? [monitoringNamespace] : [])];
   const lists = await Promise.all(
     namespaces.map((namespace) =>
       run("kubectl", ["get", "pods", `--namespace=${namespace}`, "--output=json"], { timeout: 60 }),

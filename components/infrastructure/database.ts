@@ -22,6 +22,8 @@ export class Database extends pulumi.ComponentResource {
   /** Address under which clients reach the server that takes writes. */
   readonly host: string;
   readonly port = mariadbPort;
+  /** Address and port of each server. */
+  readonly servers: string[];
   /** Secret whose `ca.crt` vouches for the servers; the operator makes it. */
   readonly trust: string;
   /** Secret with the password of `root`. */
@@ -60,6 +62,9 @@ export class Database extends pulumi.ComponentResource {
         { parent: this, dependsOn: resource },
       );
     this.host = this.proxy?.host ?? `${primary}.${namespace}.svc`;
+    this.servers = podNames(name, args.replicas).map(
+      (pod) => `${pod}.${name}-internal.${namespace}.svc:${this.port}`,
+    );
     this.registerOutputs({ host: this.host, port: this.port });
   }
 

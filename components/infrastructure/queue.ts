@@ -19,6 +19,8 @@ export class Queue extends pulumi.ComponentResource {
   /** Name of the RabbitmqCluster. */
   readonly name: string;
   readonly namespace: string;
+  /** Number of brokers. */
+  readonly replicas: number;
   /** Address of the brokers for AMQP clients. */
   readonly host: string;
   readonly port: number;
@@ -38,6 +40,7 @@ export class Queue extends pulumi.ComponentResource {
     );
     checkQueue(name, args);
     this.name = name;
+    this.replicas = args.replicas;
     this.namespace = args.namespace;
     this.retain = args.retain ?? true;
     this.notifications = args.notifications;

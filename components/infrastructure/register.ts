@@ -17,7 +17,12 @@ export function registerPatched(
   return registered[0]!;
 }
 
-function patched(name: string, objects: [KubeObject, ...KubeObject[]], patches: Patch[] = []): KubeObject[] {
+/** Errors name the first object. */
+export function patched(
+  name: string,
+  objects: [KubeObject, ...KubeObject[]],
+  patches: Patch[] = [],
+): KubeObject[] {
   try {
     return applyPatches(objects, patches);
   } catch (error) {

@@ -3,6 +3,7 @@ import { promisify } from "node:util";
 import type { Settings } from "../../settings/schema";
 import type { KubeObject } from "../chart";
 import { UserError } from "../error";
+import { monitoringNamespace } from "../namespace";
 import { type Migration, migrationsOf } from "./tables";
 
 /** What there is on a cluster before anything is applied to it. */
@@ -21,6 +22,8 @@ export interface Cluster {
   gatewayClasses: string[];
   /** Namespaces in which cert-manager runs. */
   certManagers: string[];
+  /** Whose definitions of the Prometheus operator it has, if any. */
+  prometheusOperator?: "ours" | "another";
   /** Certificates in the cloud's namespace, as PEM, by the names of their Secrets. */
   certificates: Record<string, string>;
   /** Names of the certificates that cert-manager was asked for and has not got, with what it says about them. */
@@ -62,12 +65,13 @@ export async function readCluster({
     pending,
     backupKeys,
     migrations,
+    prometheusOperator,
     may,
   ] = await Promise.all([
     items("nodes"),
     items("storageclasses"),
     items("persistentvolumeclaims", "--namespace=openstack"),
-    Promise.all(["openstack", "operators"].map(imagesIn)),
+    Promise.all(["openstack", "operators", monitoringNamespace].map(imagesIn)),
     apis.includes("gateway.networking.k8s.io") ? items("gatewayclasses") : [],
     apis.includes("cert-manager.io")
       ? items("deployments", "--all-namespaces", `--selector=${certManager}`)
@@ -76,6 +80,7 @@ export async function readCluster({
     apis.includes("cert-manager.io") ? readPending() : {},
     backup.target?.type === "s3" ? keysIn(backup.target.secret) : [],
     items("jobs", "--namespace=openstack", `--selector=${migration}`).then(migrationsOf),
+    apis.includes("monitoring.coreos.com") ? readPrometheusOperator() : undefined,
     // It exits with 1 for a "no".
     kubectl("auth", "can-i", "*", "*", "--all-namespaces").catch(() => "no"),
   ]);
@@ -90,6 +95,7 @@ export async function readCluster({
     certificates,
     pendingCertificates: pending,
     ...{ backupKeys, migrations },
+    prometheusOperator,
     mayManage: may.trim() === "yes",
   };
 }
@@ -118,6 +124,15 @@ async function json(...args: string[]): Promise<unknown> {
 
 const items = async (...what: string[]): Promise<KubeObject[]> =>
   ((await json("get", ...what, "--output=json")) as { items: KubeObject[] }).items;
+
+async function readPrometheusOperator(): Promise<Cluster["prometheusOperator"]> {
+  const found = await kubectl(
+    ...["get", "crd", "prometheuses.monitoring.coreos.com", "--ignore-not-found"],
+    "--output=jsonpath=of {.metadata.labels.app\\.kubernetes\\.io/part-of}",
+  );
+  if (found === "") return undefined;
+  return found === "of genestack" ? "ours" : "another";
+}
 
 /** Their keys stay where they are. */
 async function readCertificates(): Promise<Record<string, string>> {

@@ -7,6 +7,7 @@ import { checkBackups } from "./backups";
 import { type Cluster, NoCluster, readCluster } from "./cluster";
 import type { Finding } from "./finding";
 import { checkWays } from "./gateway";
+import { checkMonitoring } from "./monitoring";
 import { checkNodes } from "./nodes";
 import { checkImages } from "./registry";
 import { checkStorage } from "./storage";
@@ -32,6 +33,7 @@ export async function findingsOn(cluster: Cluster, chosen: Required<CloudArgs>):
     ...checkUpgradePaths(cluster.migrations, settings),
     ...checkNodes(cluster, chosen),
     ...checkWays(cluster, settings),
+    ...checkMonitoring(cluster, settings),
     ...(cluster.apis.includes("metrics.k8s.io") ? [] : [unmeasured]),
     ...(await checkImages(wanted, login)),
   ];

@@ -58,6 +58,21 @@ export const programImages: ProgramImage[] = [
     ...{ reference: `${registry}/cert-manager-${name}:1.21.3`, program: "certManager" },
     arguments: [name],
   })),
+  {
+    reference: `${registry}/prometheus-operator:0.93.0`,
+    program: "prometheusOperator",
+    path: "/bin/operator",
+  },
+  {
+    reference: `${registry}/prometheus-config-reloader:0.93.0`,
+    program: "prometheusConfigReloader",
+    path: "/bin/prometheus-config-reloader",
+  },
+  {
+    reference: `${registry}/kube-state-metrics:2.20.0`,
+    program: "kubeStateMetrics",
+    path: "/kube-state-metrics",
+  },
 ];
 
 const mariadb: DebianImage = {
@@ -230,6 +245,16 @@ const envoy: DebianImage = {
   config: { entrypoint: ["envoy"], environment: [`PATH=${path}`], user: "65532:65532" },
 };
 
+/** A program of the Prometheus project. Debian names it as its package. */
+const ofPrometheus = (name: string, series: string, program = `prometheus-${name}`): DebianImage => ({
+  reference: `${registry}/${name}:${series}`,
+  suite: "trixie",
+  packages: [program, "ca-certificates"],
+  version: { package: program, series },
+  scripts: ["prometheus.sh"],
+  config: { entrypoint: [program], environment: [`PATH=${path}`], user: "65534:65534" },
+});
+
 export const debianImages: DebianImage[] = [
   mariadb,
   rabbitmq,
@@ -242,6 +267,10 @@ export const debianImages: DebianImage[] = [
   libvirt,
   amphora,
   envoy,
+  ofPrometheus("prometheus", "2.53", "prometheus"),
+  ofPrometheus("alertmanager", "0.28"),
+  ofPrometheus("blackbox-exporter", "0.26"),
+  ofPrometheus("mysqld-exporter", "0.17"),
   // The releases whose locks have hashes.
   ...["2024.1", "2025.1"].map(openstack),
   ...["2024.2"].map(skyline),

@@ -93,6 +93,21 @@ const imagePrograms = {
     package: "github.com/envoyproxy/gateway/cmd/envoy-gateway",
   },
   certManager: { name: "cert-manager", module: "local/go/gateway", package: "./cert-manager" },
+  prometheusOperator: {
+    name: "prometheus-operator",
+    module: "local/go/monitoring",
+    package: "github.com/prometheus-operator/prometheus-operator/cmd/operator",
+  },
+  prometheusConfigReloader: {
+    name: "prometheus-config-reloader",
+    module: "local/go/monitoring",
+    package: "github.com/prometheus-operator/prometheus-operator/cmd/prometheus-config-reloader",
+  },
+  kubeStateMetrics: {
+    name: "kube-state-metrics",
+    module: "local/go/monitoring",
+    package: "k8s.io/kube-state-metrics/v2",
+  },
   pause,
 } satisfies Record<string, GoProgram>;
 

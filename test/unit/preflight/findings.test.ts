@@ -278,3 +278,23 @@ test("A release that cannot follow that of the tables is a finding, with the ste
   assert.match(only!.remedy, /^run 2025\.1 first/);
   assert.deepEqual(await findings({ migrations: [ran("2025.1"), ran("2024.1")] }, settings), []);
 });
+
+test("Monitoring takes one Prometheus operator: that of the stack, or that of the cluster", async () => {
+  const remedies = async (
+    prometheusOperator: Cluster["prometheusOperator"],
+    install: boolean,
+    enabled = true,
+  ) =>
+    (await findings({ prometheusOperator }, { monitoring: { enabled, operator: { install } } }))
+      .map(({ remedy }) => remedy)
+      .join();
+  assert.match(await remedies("another", true), /install to false$/);
+  assert.match(await remedies(undefined, false), /install to true$/);
+  const fitting = [
+    remedies(undefined, true),
+    remedies("ours", true),
+    remedies("another", false),
+    remedies("another", true, false),
+  ];
+  assert.deepEqual(await Promise.all(fitting), ["", "", "", ""]);
+});

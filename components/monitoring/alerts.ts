@@ -1,0 +1,144 @@
+import type { KubeObject } from "../chart";
+import type { MonitoringArgs } from "./monitoring";
+import { customResource } from "./objects";
+
+interface Alert {
+  /** PromQL. Each exporter runs several times, so what it says of Kubernetes is aggregated. */
+  expr: string;
+  /** What mends itself sooner wakes nobody. */
+  seconds: number;
+  /** Critical: users notice it now. */
+  severity: "critical" | "warning";
+  /** `{name}` stands for the value of a label. */
+  summary: string;
+  remedy: string;
+}
+
+/** Seconds that what is new has to pull its image and start. */
+const startup = 600;
+
+/** Not 501, by which a service says what its driver cannot do. */
+export const failedRequests = 'envoy_cluster_upstream_rq{envoy_response_code=~"50[0234]"}';
+
+const withoutPods = (kind: string, wanted: string): string =>
+  `label_replace(kube_${kind}_status_replicas_ready == 0 and kube_${kind}_${wanted} > 0
+    and time() - kube_${kind}_created > ${startup}, "workload", "$1", "${kind}", "(.*)")`;
+
+/** test/drills/8-alerts.test.ts has a fault for each. */
+export const alerts = (brokers: number) =>
+  ({
+    ApiDown: {
+      expr: 'probe_success{job="api"} == 0',
+      seconds: 60,
+      severity: "critical",
+      summary: "{service} does not answer",
+      remedy: "kubectl get pods -n openstack -l app.kubernetes.io/name={service}",
+    },
+    ApiErrors: {
+      expr: `sum by (service) (increase(${failedRequests}[1m])) > 3
+        > 0.2 * sum by (service) (increase(envoy_cluster_upstream_rq[1m]))`,
+      seconds: 60,
+      severity: "critical",
+      summary: "{service} fails more than a fifth of its requests",
+      remedy: "kubectl logs -n openstack -l app.kubernetes.io/name={service}",
+    },
+    DatabaseServerDown: {
+      expr: "mysql_up == 0 or (mysql_global_status_wsrep_ready == 0 and mysql_global_variables_wsrep_on == 1)",
+      seconds: 60,
+      severity: "critical",
+      summary: "{server} takes no connection, or is cut off from the other servers",
+      remedy: "kubectl logs -n openstack {server}; docs/operations.md, Database",
+    },
+    DatabaseConnectionsHigh: {
+      expr: "mysql_global_status_threads_connected > 0.85 * mysql_global_variables_max_connections",
+      seconds: 30,
+      severity: "warning",
+      summary: "{server} has more than 85 % of its connections in use",
+      remedy: "raise genestack:database.maxConnections",
+    },
+    QueueBrokerDown: {
+      expr: `(sum(up{job="queue"}) or vector(0)) < ${brokers}`,
+      seconds: 60,
+      severity: "critical",
+      summary: "A broker does not answer",
+      remedy: "kubectl get pods -n openstack -l app.kubernetes.io/component=rabbitmq",
+    },
+    QueueBlocksPublishers: {
+      expr: "rabbitmq_alarms_free_disk_space_watermark + rabbitmq_alarms_memory_used_watermark > 0",
+      seconds: 20,
+      severity: "critical",
+      summary: "{pod} lacks disk or memory, and all publishers wait",
+      remedy: "raise genestack:queue.storage.size or genestack:queue.memory",
+    },
+    OvnDatabaseDown: {
+      expr: "ovn_database_up == 0",
+      seconds: 60,
+      severity: "critical",
+      summary: "{server} does not answer, or is cut off from the other servers",
+      remedy: "kubectl logs -n openstack {server}",
+    },
+    NodeDown: {
+      expr: 'min by (node) (kube_node_status_condition{condition="Ready", status="true"}) == 0',
+      seconds: 10,
+      severity: "critical",
+      summary: "Node {node} is not ready",
+      remedy: "kubectl describe node {node}",
+    },
+    WorkloadDown: {
+      expr: `max by (namespace, workload) (${withoutPods("deployment", "spec_replicas")}
+        or ${withoutPods("statefulset", "replicas")})`,
+      seconds: 60,
+      severity: "critical",
+      summary: "No pod of {workload} is ready",
+      remedy: "kubectl describe pods -n {namespace} {workload}",
+    },
+    PodNotReady: {
+      expr: `max by (namespace, pod) (kube_pod_status_ready{condition="true"} or 0 * kube_pod_created) == 0
+        and on (namespace, pod) time() - kube_pod_created > ${startup}
+        and on (namespace, pod) kube_pod_status_phase{phase=~"Pending|Running"} == 1
+        unless on (namespace, pod) (kube_pod_deletion_timestamp or kube_pod_owner{owner_kind="Job"})`,
+      seconds: 40,
+      severity: "warning",
+      summary: "{pod} is not ready",
+      remedy: "kubectl describe pod -n {namespace} {pod}",
+    },
+    CronJobFailed: {
+      expr: `max by (cronjob) (
+        kube_cronjob_status_last_schedule_time > (kube_cronjob_status_last_successful_time or kube_cronjob_created)
+        and kube_cronjob_status_active == 0)`,
+      seconds: 10,
+      severity: "warning",
+      summary: "The last run of {cronjob} failed",
+      remedy: "read the log of its pod; then: kubectl create job -n openstack --from=cronjob/{cronjob} NAME",
+    },
+    RestorePointOverdue: {
+      expr: `max(kube_cronjob_spec_suspend{cronjob="backup-points"} == 1
+        or time() - kube_cronjob_next_schedule_time{cronjob="backup-points"} > 3600)`,
+      seconds: 60,
+      severity: "warning",
+      summary: "Restore points are suspended, or one is more than an hour late",
+      remedy: "kubectl describe cronjob -n openstack backup-points",
+    },
+    ExporterDown: {
+      expr: 'max by (job) (up{job=~"api|database|kubernetes|ovn"}) == 0 or absent(up{job="kubernetes"})',
+      seconds: 60,
+      severity: "warning",
+      summary: "There are no metrics of {job}, and so no alerts",
+      remedy: "kubectl describe deployment -n openstack exporters-{job}",
+    },
+  }) satisfies Record<string, Alert>;
+
+const template = (text: string): string => text.replaceAll(/\{(\w+)\}/g, "{{ $$labels.$1 }}");
+
+export function alertRules({ namespace, queue }: MonitoringArgs): KubeObject {
+  const rules = Object.entries(alerts(queue.replicas)).map(
+    ([alert, { expr, seconds, severity, summary, remedy }]) => ({
+      alert,
+      expr: expr.replaceAll(/\s+/g, " "),
+      for: `${seconds}s`,
+      labels: { severity },
+      annotations: { summary: template(summary), remedy: template(remedy) },
+    }),
+  );
+  return customResource("PrometheusRule", "alerts", namespace, { groups: [{ name: "cloud", rules }] });
+}

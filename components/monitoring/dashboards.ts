@@ -1,0 +1,71 @@
+import { readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import type { KubeObject } from "../chart";
+import { failedRequests } from "./alerts";
+import type { MonitoringArgs } from "./monitoring";
+import { metadataOf } from "./objects";
+
+const requests = "sum by (service) (rate(envoy_cluster_upstream_rq[$window]))";
+const backups = '{cronjob=~"backup-.*"}';
+
+/** Dashboard -> title of a graph -> PromQL. `$window` grows with the time that is shown. */
+export const dashboards: Record<string, Record<string, string>> = {
+  Services: {
+    "Share of probes answered": "min by (service) (avg_over_time(probe_success[$window]))",
+    "Seconds to answer a probe": "max by (service) (max_over_time(probe_duration_seconds[$window]))",
+    "Requests per second": requests,
+    "Failed requests per second": `sum by (service) (rate(${failedRequests}[$window])) or 0 * ${requests}`,
+    "Milliseconds per request, 95th percentile":
+      "histogram_quantile(0.95, sum by (service, le) (rate(envoy_cluster_upstream_rq_time_bucket[$window])))",
+  },
+  Database: {
+    Answers: "min by (server) (min_over_time(mysql_up[$window]))",
+    "Share of connections in use":
+      "max by (server) (mysql_global_status_threads_connected / mysql_global_variables_max_connections)",
+    "Queries per second": "max by (server) (rate(mysql_global_status_queries[$window]))",
+    "Waits for row locks per second":
+      "max by (server) (rate(mysql_global_status_innodb_row_lock_waits[$window]))",
+  },
+  Queue: {
+    "Messages waiting": "sum by (pod) (rabbitmq_queue_messages_ready)",
+    "Messages per second": "sum by (pod) (rate(rabbitmq_global_messages_received_total[$window]))",
+    "Share of memory in use":
+      "max by (pod) (rabbitmq_process_resident_memory_bytes / rabbitmq_resident_memory_limit_bytes)",
+    "GiB free on disk": "min by (pod) (rabbitmq_disk_space_available_bytes) / 2^30",
+  },
+  OVN: {
+    Answers: "min by (server) (min_over_time(ovn_database_up[$window]))",
+    Leads: "max by (server) (ovn_database_leader)",
+    Rows: "max by (table) (ovn_table_rows)",
+  },
+  Backups: {
+    "Hours without a success": `(time() - max by (cronjob) (kube_cronjob_status_last_successful_time${backups} or kube_cronjob_created${backups})) / 3600`,
+    "Hours until the next run": `(max by (cronjob) (kube_cronjob_next_schedule_time${backups}) - time()) / 3600`,
+  },
+  Kubernetes: {
+    "Nodes ready": 'min by (node) (kube_node_status_condition{condition="Ready", status="true"})',
+    "Share of each autoscaler's ceiling":
+      "max by (horizontalpodautoscaler) (kube_horizontalpodautoscaler_status_current_replicas / kube_horizontalpodautoscaler_spec_max_replicas)",
+    "Restarts of containers":
+      "sum by (namespace) (max without (instance) (increase(kube_pod_container_status_restarts_total[$window])))",
+  },
+};
+
+/** The page that Prometheus serves at /user/. It loads nothing from elsewhere. */
+export function dashboardFiles({ namespace }: MonitoringArgs): KubeObject {
+  const files = [
+    join(__dirname, "dashboard", "index.html"),
+    join(__dirname, "dashboard", "page.js"),
+    require.resolve("uplot/dist/uPlot.iife.min.js"),
+    require.resolve("uplot/dist/uPlot.min.css"),
+  ];
+  return {
+    apiVersion: "v1",
+    kind: "ConfigMap",
+    metadata: metadataOf("dashboards", namespace),
+    data: {
+      ...Object.fromEntries(files.map((file) => [basename(file), readFileSync(file, "utf8")])),
+      "dashboards.json": JSON.stringify(dashboards, undefined, 2),
+    },
+  };
+}

@@ -1,0 +1,2 @@
+export { Monitoring, type MonitoringArgs } from "./monitoring";
+export { PrometheusOperator, type PrometheusOperatorArgs } from "./operator";

@@ -1,0 +1,64 @@
+import type { KubeObject } from "../chart";
+import { apiUrls, exporterPorts } from "./exporters";
+import type { MonitoringArgs } from "./monitoring";
+import { customResource, podsOf } from "./objects";
+
+/** What Prometheus reads. The name of each is the label `job` of its metrics. */
+export function scrapeTargets(args: MonitoringArgs): KubeObject[] {
+  const { database, queue, neutron } = args;
+  const ovnServers =
+    neutron && `${neutron.ovn.northbound},${neutron.ovn.southbound}`.replaceAll("ssl:", "").split(",");
+  return [
+    ...probe("api", apiUrls(args), args, { targetLabel: "service", regex: "https?://([a-z]+)-.*" }),
+    ...probe("database", database.servers, args),
+    ...probe("ovn", ovnServers ?? [], args),
+    podMonitor("queue", args, database.namespace, podsOf(queue.name, "rabbitmq"), { port: "prometheus" }),
+    // Its labels `namespace` and `pod` are of what it describes.
+    podMonitor("kubernetes", args, database.namespace, podsOf("exporters", "kubernetes"), {
+      port: "server",
+      honorLabels: true,
+    }),
+    podMonitor("gateway", args, args.operatorNamespace, podsOf("envoy", "proxy"), {
+      port: "metrics",
+      path: "/stats/prometheus",
+      params: { filter: [String.raw`^cluster\.httproute/[^.]+\.upstream_rq_(\d{3}|time)$`] },
+      metricRelabelings: [
+        {
+          sourceLabels: ["envoy_cluster_name"],
+          regex: "httproute/[^/]+/([a-z]+)-.*",
+          targetLabel: "service",
+        },
+      ],
+    }),
+  ];
+}
+
+/** Servers that an exporter asks by their addresses: one that is gone is reported, where a pod would just be missing. */
+function probe(
+  job: keyof typeof exporterPorts,
+  targets: string[],
+  { namespace, database }: MonitoringArgs,
+  label = { targetLabel: "server", regex: String.raw`([^.]+)\..*` },
+): KubeObject[] {
+  const spec = {
+    jobName: job,
+    prober: { url: `exporters-${job}.${database.namespace}.svc:${exporterPorts[job]}` },
+    targets: {
+      staticConfig: { static: targets, relabelingConfigs: [{ sourceLabels: ["instance"], ...label }] },
+    },
+  };
+  return targets.length > 0 ? [customResource("Probe", job, namespace, spec)] : [];
+}
+
+const podMonitor = (
+  job: string,
+  args: MonitoringArgs,
+  namespace: string,
+  selector: object,
+  endpoint: object,
+): KubeObject =>
+  customResource("PodMonitor", job, args.namespace, {
+    namespaceSelector: { matchNames: [namespace] },
+    selector,
+    podMetricsEndpoints: [{ ...endpoint, relabelings: [{ targetLabel: "job", replacement: job }] }],
+  });
