@@ -22,7 +22,8 @@ export const failedRequests = 'envoy_cluster_upstream_rq{envoy_response_code=~"5
 
 const withoutPods = (kind: string, wanted: string): string =>
   `label_replace(kube_${kind}_status_replicas_ready == 0 and kube_${kind}_${wanted} > 0
-    and time() - kube_${kind}_created > ${startup}, "workload", "$1", "${kind}", "(.*)")`;
+    and time() - kube_${kind}_created > ${startup} unless kube_${kind}_deletion_timestamp,
+    "workload", "$1", "${kind}", "(.*)")`;
 
 /** test/drills/8-alerts.test.ts has a fault for each. */
 export const alerts = (brokers: number) =>
