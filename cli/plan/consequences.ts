@@ -1,12 +1,12 @@
-import { isDeepStrictEqual } from "node:util";
 import { parse } from "yaml";
-import { describe, type KubeObject, podSpec, podTemplate, WORKLOADS } from "../../components/chart/object";
+import { describe, type KubeObject, podSpec } from "../../components/chart/object";
 import { UserError } from "../../components/error";
 import { checkChange } from "../../components/infrastructure/changes";
 import { isIni, parseIni } from "../../releases/catalogue/ini";
 import { tablesOf } from "../../releases/tables";
 import { skippedRelease } from "../../releases/upgrades";
 import { type Change, type Difference, lastingName, serviceOf } from "./changes";
+import { type Restart, restartIn } from "./restarts";
 
 /** What a change of a stack means, in the order of its weight. */
 export interface Consequences {
@@ -20,6 +20,8 @@ export interface Consequences {
   options: OptionChange[];
   images: { service: string; from: string; to: string }[];
   sizes: { what: string; field: string; from: string; to: string }[];
+  /** All that change, by kind and name. */
+  objects: string[];
 }
 
 export interface Migration {
@@ -28,13 +30,6 @@ export interface Migration {
   to: string;
   /** Whether the older release reads the new tables. */
   open: boolean;
-}
-
-export interface Restart {
-  service: string;
-  workload: string;
-  /** Whether nothing else does its work meanwhile. */
-  alone: boolean;
 }
 
 export interface OptionChange {
@@ -59,6 +54,7 @@ export function consequencesOf({ changes, added, removed }: Difference): Consequ
     options: lasting.flatMap(optionsIn),
     images: distinct(lasting.flatMap(imagesIn)),
     sizes: lasting.flatMap(sizesIn),
+    objects: changes.map(({ before, after = before! }) => `${after.kind} ${lastingName(after)}`),
   };
 }
 
@@ -79,7 +75,10 @@ const losesData = ({ before, after, retained }: Change): boolean =>
 const releaseIn = (image: string): string | undefined => /:(20\d\d\.\d)/.exec(image)?.[1];
 
 const containersOf = (object: KubeObject): { name: string; image: string }[] =>
-  (podSpec(object)?.containers ?? []) as { name: string; image: string }[];
+  // Servers that operators run name their image alone.
+  object.spec?.image
+    ? [{ name: "server", image: object.spec.image }]
+    : ((podSpec(object)?.containers ?? []) as { name: string; image: string }[]);
 
 function migrationIn(change: Required<Change>): Migration[] {
   const { before, after } = change;
@@ -92,25 +91,6 @@ function migrationIn(change: Required<Change>): Migration[] {
   if (skipped) throw new UserError(skipped.what, { remedy: skipped.remedy });
   return [{ service, from, to, open: tablesOf(service, to) === tablesOf(service, from) }];
 }
-
-function restartIn(change: Required<Change>): Restart[] {
-  const { before, after } = change;
-  const service = serviceOf(after);
-  if (after.kind === "MariaDB" || after.kind === "RabbitmqCluster") {
-    const same = serverFields.every((field) => isDeepStrictEqual(before.spec[field], after.spec[field]));
-    return same ? [] : [{ service, workload: "servers", alone: after.spec.replicas === 1 }];
-  }
-  // Pods of some go on as they are until someone deletes them.
-  if (!WORKLOADS.has(after.kind) || after.spec.updateStrategy?.type === "OnDelete") return [];
-  if (isDeepStrictEqual(podTemplate(before), podTemplate(after))) return [];
-  const workload = after.metadata.labels?.["app.kubernetes.io/component"] ?? after.metadata.name;
-  // The new pod of a Deployment is there before the old one goes.
-  const alone = after.kind === "DaemonSet" || (after.kind === "StatefulSet" && after.spec.replicas === 1);
-  return [{ service, workload, alone }];
-}
-
-/** Of servers that operators run: what they restart for. */
-const serverFields = ["image", "resources", "myCnf", "rabbitmq", "tls", "override"];
 
 function optionsIn(change: Required<Change>): OptionChange[] {
   const { before, after } = change;
@@ -148,7 +128,7 @@ const leaves = (path: string, value: unknown): [string, string][] =>
 
 function imagesIn(change: Required<Change>): Consequences["images"] {
   // Jobs run, and are gone.
-  if (!WORKLOADS.has(change.after.kind)) return [];
+  if (/Job$/.test(change.after.kind)) return [];
   const old = new Map(containersOf(change.before).map(({ name, image }) => [name, image]));
   return containersOf(change.after).flatMap(({ name, image }) => {
     const from = old.get(name);

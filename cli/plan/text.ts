@@ -1,5 +1,6 @@
 import { type Change, lastingName } from "./changes";
-import type { Consequences, Migration, OptionChange, Restart } from "./consequences";
+import type { Consequences, Migration, OptionChange } from "./consequences";
+import type { Restart } from "./restarts";
 
 /** In this order, the weightiest first; a part without lines is left out. */
 export function textOf(stack: string, found: Consequences, markdown = false): string {
@@ -14,6 +15,8 @@ export function textOf(stack: string, found: Consequences, markdown = false): st
     ["Sizes", found.sizes.map(({ what, field, from, to }) => `${what}, ${field}: ${from} -> ${to}`)],
   ];
   const shown = parts.filter(([, lines]) => lines.length > 0);
+  if (shown.length === 0 && found.objects.length > 0)
+    shown.push(["Changes without a restart", found.objects]);
   const title = markdown ? `### What this means for the stack \`${stack}\`\n\n` : "";
   if (shown.length === 0) return `${title}Nothing changes for the cloud or its users.`;
   return (
@@ -59,18 +62,14 @@ const migration = ({ service, from, to, open }: Migration): string =>
     open ? "with what was written since" : "with the data of before: what is written since would be lost"
   }`;
 
-/** One line for each service. */
+/** One line for the workloads of a service that clients notice alike. */
 function restarts(all: Restart[]): string[] {
-  const services = [...new Set(all.map(({ service }) => service))];
-  return services.map((name) => {
-    const names = (alone: boolean) =>
-      all.flatMap((one) => (one.service === name && one.alone === alone ? [one.workload] : [])).join(", ");
-    const parts = [
-      ...(names(false) ? [`${names(false)}, one pod after the other`] : []),
-      ...(names(true) ? [`${names(true)}, whose work waits meanwhile`] : []),
-    ];
-    return `${name}: ${parts.join("; ")}`;
+  const lines = all.map(({ service, alone, effect, seconds }) => {
+    const alike = all.filter((other) => other.service === service && other.effect === effect);
+    const workloads = alike.map(({ workload }) => workload).join(", ");
+    return `${service}: ${workloads}${alone ? "" : ", one pod after the other"}; ${effect}${seconds ? ` for up to ${seconds} s` : ""}`;
   });
+  return [...new Set(lines)];
 }
 
 /** More than so many files with the same change are counted. */

@@ -32,7 +32,7 @@ describe("What a change means", { concurrency: 2 }, () => {
     assert.equal(
       await told({ "genestack:placement": { config } }),
       `Restarts
-- placement: api, one pod after the other
+- placement: api, one pod after the other; no request fails
 
 Options
 - placement.conf [DEFAULT] debug: unset -> true`,
@@ -93,8 +93,8 @@ Options
     assert.equal(
       await told({ "genestack:region": "North" }),
       `Restarts
-- glance: api, one pod after the other
-- placement: api, one pod after the other
+- glance: api, one pod after the other; no request fails
+- placement: api, one pod after the other; no request fails
 
 Options
 - glance-api.conf [keystone_authtoken] region_name: RegionOne -> North
@@ -110,7 +110,7 @@ Options
     assert.equal(
       await told({ "genestack:placement": { patches: [{ target: { kind: "Deployment" }, patch }] } }),
       `Restarts
-- placement: api, one pod after the other`,
+- placement: api, one pod after the other; no request fails`,
     );
   });
 });

@@ -22,3 +22,29 @@ test("The objects are folded away, as many as a comment holds", () => {
   assert.match(foldedObjects(changes), /<details>.*\n! ConfigMap nova-conf\n.*<\/details>$/s);
   assert.match(foldedObjects(Array(1000).fill(changes[0])), /\nand 600 more\n/);
 });
+
+/** What is said of one object whose specification changes. */
+function told(kind: string, name: string, spec: object, change: object): string {
+  const before = { apiVersion: "v1", kind, metadata: { name }, spec };
+  const changes = [{ before, after: { ...before, spec: { ...spec, ...change } } }];
+  return textOf("base", consequencesOf({ changes, added: [], removed: [] }));
+}
+
+test("A server that restarts says what clients notice, and for how long", () => {
+  const patch = { env: [{ name: "TZ", value: "UTC" }] };
+  assert.match(
+    told("MariaDB", "database", { replicas: 1 }, patch),
+    /all services wait or fail for up to \d+ s$/,
+  );
+  assert.equal(
+    told("RabbitmqCluster", "queue", { replicas: 3, image: "a" }, { image: "b" }),
+    "Restarts\n- queue: servers, one pod after the other; messages wait for up to 10 s\n\nImages\n- queue: a -> b",
+  );
+});
+
+test("A change that restarts nothing is not told as none", () => {
+  assert.equal(
+    told("CronJob", "backup-points", {}, { suspend: true }),
+    "Changes without a restart\n- CronJob backup-points",
+  );
+});
