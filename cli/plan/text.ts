@@ -67,7 +67,9 @@ function restarts(all: Restart[]): string[] {
   const lines = all.map(({ service, alone, effect, seconds }) => {
     const alike = all.filter((other) => other.service === service && other.effect === effect);
     const workloads = alike.map(({ workload }) => workload).join(", ");
-    return `${service}: ${workloads}${alone ? "" : ", one pod after the other"}; ${effect}${seconds ? ` for up to ${seconds} s` : ""}`;
+    const order = alone ? "" : ", one pod after the other";
+    const duration = seconds ? ` for up to ${seconds} s` : "";
+    return `${service}: ${workloads}${order}; ${effect}${duration}`;
   });
   return [...new Set(lines)];
 }

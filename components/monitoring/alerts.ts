@@ -5,7 +5,7 @@ import { customResource } from "./objects";
 interface Alert {
   /** PromQL. Each exporter runs several times, so what it says of Kubernetes is aggregated. */
   expr: string;
-  /** What mends itself sooner wakes nobody. */
+  /** How long the expression must hold before the alert fires. */
   seconds: number;
   /** Critical: users notice it now. */
   severity: "critical" | "warning";
@@ -14,7 +14,7 @@ interface Alert {
   remedy: string;
 }
 
-/** Seconds that what is new has to pull its image and start. */
+/** Seconds that a new pod or workload may take to pull its image and start. */
 const startup = 600;
 
 /** Not 501, by which a service says what its driver cannot do. */
