@@ -16,6 +16,10 @@ const podSecurity = {
 
 export type NamespaceName = keyof typeof podSecurity;
 
+/** The namespaces that a cloud has. */
+export const namespacesOf = ({ monitoring }: { monitoring: { enabled: boolean } }): NamespaceName[] =>
+  monitoring.enabled ? ["openstack", "operators", monitoringNamespace] : ["openstack", "operators"];
+
 /** A namespace of the cloud. */
 export const namespaceObject = (name: NamespaceName): KubeObject => ({
   apiVersion: "v1",

@@ -1,5 +1,5 @@
 import { UserError } from "../../components/error";
-import { monitoringNamespace } from "../../components/namespace";
+import { namespacesOf } from "../../components/namespace";
 import { run } from "../../local/run";
 import type { Settings } from "../../settings/schema";
 
@@ -27,10 +27,9 @@ interface Pod {
 }
 
 /** All containers of a cloud but those of Jobs, which have ended or will. */
-export async function readPods({ monitoring }: Settings): Promise<RunningContainer[]> {
-  const namespaces = ["openstack", "operators", ...(monitoring.enabled ? [monitoringNamespace] : [])];
+export async function readPods(settings: Settings): Promise<RunningContainer[]> {
   const lists = await Promise.all(
-    namespaces.map((namespace) =>
+    namespacesOf(settings).map((namespace) =>
       run("kubectl", ["get", "pods", `--namespace=${namespace}`, "--output=json"], { timeout: 60 }),
     ),
   );

@@ -1,16 +1,17 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Images } from "../../releases/images";
-import { HelmChart, type Patch, registerObject, setFields } from "../chart";
+import { HelmChart, type Patch, registerObject } from "../chart";
 import type { Database, InternalAuthority, Queue, Storage } from "../infrastructure";
 import { ownChart } from "../infrastructure/charts";
 import { patched } from "../infrastructure/register";
 import type { Neutron, OpenStackService } from "../openstack";
 import { withProgramFolders } from "../openstack/program-folders";
+import { growVolumes } from "../grow-volumes";
 import { accessObjects } from "./access";
 import { alertRules } from "./alerts";
 import { dashboardFiles } from "./dashboards";
 import { exporterValues } from "./exporters";
-import { alertmanager, prometheus, prometheusClaims } from "./servers";
+import { alertmanager, prometheus, prometheusPods } from "./servers";
 import { scrapeTargets } from "./targets";
 
 export interface MonitoringArgs {
@@ -68,8 +69,7 @@ export class Monitoring extends pulumi.ComponentResource {
       });
     });
     // The operator does not grow volumes that exist.
-    for (const claim of prometheusClaims(args))
-      setFields(claim.metadata.name, claim, { parent: this, dependsOn: resources[0] });
+    growVolumes(prometheusPods(args), args, { parent: this, dependsOn: resources[0] });
     this.registerOutputs({});
   }
 

@@ -37,14 +37,8 @@ export const alertmanager = (args: MonitoringArgs): KubeObject =>
     resources: { requests: { cpu: "10m", memory: "32Mi" }, limits: { memory: "256Mi" } },
   });
 
-/** The sizes of the volumes that Kubernetes has made for Prometheus. */
-export const prometheusClaims = ({ namespace, replicas, storage }: MonitoringArgs): KubeObject[] =>
-  podNames(`prometheus-${name}`, replicas).map((pod) => ({
-    apiVersion: "v1",
-    kind: "PersistentVolumeClaim",
-    metadata: { name: `data-${pod}`, namespace },
-    spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: storage.size } } },
-  }));
+export const prometheusPods = ({ replicas }: MonitoringArgs): string[] =>
+  podNames(`prometheus-${name}`, replicas);
 
 /** `nobody`, as in the published images. */
 const user = 65534;

@@ -3,7 +3,7 @@ import { promisify } from "node:util";
 import type { Settings } from "../../settings/schema";
 import type { KubeObject } from "../chart";
 import { UserError } from "../error";
-import { monitoringNamespace } from "../namespace";
+import { namespacesOf } from "../namespace";
 import { type Migration, migrationsOf } from "./tables";
 
 /** What there is on a cluster before anything is applied to it. */
@@ -47,7 +47,8 @@ const execute = promisify(execFile);
 export async function readCluster({
   gateway,
   backup,
-}: Pick<Settings, "gateway" | "backup">): Promise<Cluster> {
+  monitoring,
+}: Pick<Settings, "gateway" | "backup" | "monitoring">): Promise<Cluster> {
   // Without a kubeconfig kubectl would ask whoever listens on port 8080 of this machine.
   if (!process.env.KUBERNETES_SERVICE_HOST) await kubectl("config", "current-context");
   const [version, apis] = await Promise.all([
@@ -71,7 +72,7 @@ export async function readCluster({
     items("nodes"),
     items("storageclasses"),
     items("persistentvolumeclaims", "--namespace=openstack"),
-    Promise.all(["openstack", "operators", monitoringNamespace].map(imagesIn)),
+    Promise.all(namespacesOf({ monitoring }).map(imagesIn)),
     apis.includes("gateway.networking.k8s.io") ? items("gatewayclasses") : [],
     apis.includes("cert-manager.io")
       ? items("deployments", "--all-namespaces", `--selector=${certManager}`)
@@ -80,7 +81,7 @@ export async function readCluster({
     apis.includes("cert-manager.io") ? readPending() : {},
     backup.target?.type === "s3" ? keysIn(backup.target.secret) : [],
     items("jobs", "--namespace=openstack", `--selector=${migration}`).then(migrationsOf),
-    apis.includes("monitoring.coreos.com") ? readPrometheusOperator() : undefined,
+    monitoring.enabled && apis.includes("monitoring.coreos.com") ? readPrometheusOperator() : undefined,
     // It exits with 1 for a "no".
     kubectl("auth", "can-i", "*", "*", "--all-namespaces").catch(() => "no"),
   ]);

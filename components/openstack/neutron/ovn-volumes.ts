@@ -1,5 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { setFields } from "../../chart";
+import { growVolumes } from "../../grow-volumes";
+import { podNames } from "../../stateful-set";
 import type { OvnArgs } from "../ovn";
 
 /**
@@ -16,18 +17,6 @@ export function sizeVolumes(
   { namespace, servers, storage }: Pick<OvnArgs, "namespace" | "servers" | "storage">,
   options: pulumi.CustomResourceOptions,
 ): void {
-  for (const database of ["ovn-nb", "ovn-sb"])
-    for (let server = 0; server < servers; server++) {
-      const name = `data-${database}-${server}`;
-      setFields(
-        name,
-        {
-          apiVersion: "v1",
-          kind: "PersistentVolumeClaim",
-          metadata: { name, namespace },
-          spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: storage.size } } },
-        },
-        options,
-      );
-    }
+  const pods = ["ovn-nb", "ovn-sb"].flatMap((database) => podNames(database, servers));
+  growVolumes(pods, { namespace, storage }, options);
 }
