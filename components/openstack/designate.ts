@@ -91,8 +91,10 @@ export function designate(args: DesignateSurroundings) {
       worker: consumer(program("worker"), { env: greenPool("database") }),
       // Does what is due. Two would do it twice, without a store that says who there is.
       producer: {
-        ...consumer(program("producer"), { env: greenPool("database"), files: [file] }),
+        ...consumer(pythonCommand("designate_producer.py"), { env: greenPool("database"), files: [file] }),
         scales: false,
+        // A call that nobody takes holds up its task for a minute.
+        dependsOn: ["StatefulSet/central"],
       },
       // Gives the name servers the zones.
       mdns: {
@@ -113,6 +115,7 @@ export function designate(args: DesignateSurroundings) {
       ...Object.fromEntries(pools.map((pool) => [`pool-${pool}.json`, poolFile(args, pool)])),
     },
     jobs: Object.fromEntries(pools.map((pool) => [`update-${pool}`, updatePool(pool)])),
+    checksUpgrades: true,
     migrations: {
       "db-sync": pythonCommand(
         "designate_database.py",

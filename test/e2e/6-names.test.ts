@@ -5,7 +5,7 @@ import { buildImages } from "../../local/images";
 import { pushImages } from "../../local/node/registry";
 import { run } from "../../local/run";
 import { defaultServices } from "../../settings/schema";
-import { eventually, kubectlJson, namespace, openstack, up } from "../support/cloud";
+import { eventually, kubectlJson, mariadb, namespace, openstack, secret, up } from "../support/cloud";
 import { project } from "../support/preview";
 
 /* Designate, which a cloud has where its settings name it. */
@@ -49,6 +49,15 @@ test("The name server answers for a zone and its records, until they are deleted
 
   await openstack("recordset", "delete", zone, "www.example.org.");
   await answers("www.example.org");
+});
+
+test("Changes still reach the name server after the producer's tasks have failed", async () => {
+  const { password } = await secret("database-root");
+  // Longer than the interval of its tasks.
+  const fault = "USE designate; RENAME TABLE zones TO aside; DO SLEEP(12); RENAME TABLE aside TO zones";
+  assert.equal((await mariadb("root", password!, fault)).code, 0);
+  await openstack("recordset", "create", "--type", "A", "--record", "192.0.2.9", zone, "later");
+  await answers("later.example.org", "192.0.2.9");
 });
 
 test("A floating address gets its name, and loses it when it goes", async () => {
