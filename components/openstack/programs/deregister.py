@@ -1,5 +1,5 @@
-"""Takes out of Keystone's catalogue what this cloud no longer has: services that are not deployed, with their users, and
-its endpoints in regions that it has left.
+"""Takes out of Keystone's catalogue what this cloud no longer has: services that are not deployed, whose users are
+disabled, and its endpoints in regions that it has left.
 
 In each region, endpoints are this cloud's where the internal one leads to a Service of its namespace. What somebody else
 has registered is theirs, and a service with endpoints of theirs stays.
@@ -50,9 +50,10 @@ def main(region, namespace, user_domain, *deployed):
         log(f"deleted service {service['type']} {service['name']}")
         for owner in set(owners.values()):
             user = domain and identity.find("user", owner, domain_id=domain["id"])
-            if user:
-                identity.delete("user", user)
-                log(f"deleted user {owner}")
+            if user and user["enabled"]:
+                # Not deleted: Keystone would delete the trusts by which Heat's stacks and Blazar's leases work.
+                identity.update("user", user, enabled=False)
+                log(f"disabled user {owner}")
 
 
 if __name__ == "__main__":

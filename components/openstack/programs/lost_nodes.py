@@ -8,6 +8,7 @@ Usage: lost_nodes.py CONFIGURATION REGION
 
 import calendar
 import pathlib
+import signal
 import sys
 import time
 import typing
@@ -90,6 +91,8 @@ def watch(masakari: Api, nova: Api, now: float) -> None:
 
 
 def main(configuration: str, region: str) -> None:
+    # The first process of a container ignores signals that it has no handler for.
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit())
     masakari, nova = (own_user.api(configuration, region, service) for service in ("instance-ha", "compute"))
     while True:
         pathlib.Path("/tmp/tried").touch()

@@ -1147,7 +1147,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-dc2867313a41
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-6ebb03381e8d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1159,7 +1159,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-dc2867313a41
+  name: keystone-deregister-6ebb03381e8d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1274,7 +1274,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-deregister-programs-7825fad351bd
+                  name: keystone-deregister-programs-c9727ecdc87a
         - emptyDir: {}
           name: state
 ---
@@ -1594,7 +1594,7 @@ metadata:
   name: keystone-conf-4e14a516fe5d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-7825fad351bd
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-c9727ecdc87a
 apiVersion: v1
 data:
   administrator.py: |
@@ -1639,8 +1639,8 @@ data:
                 time.sleep(5)
         sys.exit("Keystone did not answer")
   deregister.py: |
-    """Takes out of Keystone's catalogue what this cloud no longer has: services that are not deployed, with their users, and
-    its endpoints in regions that it has left.
+    """Takes out of Keystone's catalogue what this cloud no longer has: services that are not deployed, whose users are
+    disabled, and its endpoints in regions that it has left.
 
     In each region, endpoints are this cloud's where the internal one leads to a Service of its namespace. What somebody else
     has registered is theirs, and a service with endpoints of theirs stays.
@@ -1691,9 +1691,10 @@ data:
             log(f"deleted service {service['type']} {service['name']}")
             for owner in set(owners.values()):
                 user = domain and identity.find("user", owner, domain_id=domain["id"])
-                if user:
-                    identity.delete("user", user)
-                    log(f"deleted user {owner}")
+                if user and user["enabled"]:
+                    # Not deleted: Keystone would delete the trusts by which Heat's stacks and Blazar's leases work.
+                    identity.update("user", user, enabled=False)
+                    log(f"disabled user {owner}")
 
 
     if __name__ == "__main__":
@@ -1759,7 +1760,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-programs-7825fad351bd
+  name: keystone-deregister-programs-c9727ecdc87a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-fernet-setup-programs-a96bb037a528

@@ -17,7 +17,13 @@ const before: Identity = {
   domain: [{ id: "domain-0", name: "service" }],
   user: [
     ...fresh.user,
-    ...["glance", "heat"].map((name) => ({ id: `user-${name}`, name, password: "", domain_id: "domain-0" })),
+    ...["glance", "heat"].map((name) => ({
+      id: `user-${name}`,
+      name,
+      password: "",
+      enabled: true,
+      domain_id: "domain-0",
+    })),
     { id: "user-of-people", name: "heat", password: "", domain_id: "default" },
   ],
   service: entries.map(([name]) => ({ id: name, name, type: name })),
@@ -47,12 +53,12 @@ test("what is deployed stays", { skip }, async () => {
 });
 
 test(
-  "a service that is gone leaves the catalogue with all its entries, and its user goes",
+  "a service that is gone leaves the catalogue with all its entries, and its user is disabled",
   { skip },
   async () => {
     assert.deepEqual(await deregister("keystone", "glance"), [
       "delete service heat",
-      "delete user user-heat",
+      "update user user-heat enabled",
       "delete service heat-cfn",
     ]);
   },
