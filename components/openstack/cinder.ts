@@ -155,6 +155,11 @@ export function cinder({
     ...Object.values(made).map(({ access }) => access),
     ...(target ? [target.access] : []),
   ]);
+  const consumers = {
+    scheduler: consumer([`${environment}/bin/cinder-scheduler`], { env: greenPool("database") }),
+    ...Object.fromEntries(names.map((name) => [`volume-${name}`, volumeService(name, made[name]!)])),
+    ...(target ? { backup: backupService(storage) } : {}),
+  };
   return {
     name: "cinder",
     catalog: [
@@ -171,10 +176,10 @@ export function cinder({
         health: "/healthcheck",
         // For a volume that is being attached.
         env: [locksInDatabase("cinder", { database, internalTls })],
+        // Last in an upgrade: it would accept requests that the others cannot carry out yet.
+        dependsOn: Object.keys(consumers).map((name) => `StatefulSet/${name}`),
       }),
-      scheduler: consumer([`${environment}/bin/cinder-scheduler`], { env: greenPool("database") }),
-      ...Object.fromEntries(names.map((name) => [`volume-${name}`, volumeService(name, made[name]!)])),
-      ...(target ? { backup: backupService(storage) } : {}),
+      ...consumers,
     },
     texts: storage.texts,
     claims: storage.claims,

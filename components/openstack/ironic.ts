@@ -75,6 +75,7 @@ export function ironic({
         ],
       }),
     },
+    checksUpgrades: true,
     migrations: { "db-sync": [`${environment}/bin/ironic-dbsync`, "upgrade"] },
     jobs: pxe?.jobs,
     texts: pxe?.texts,

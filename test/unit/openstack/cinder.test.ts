@@ -49,6 +49,13 @@ test("each backend has one pod of its own, under whose name its volumes are foun
   }
 });
 
+test("the API is updated after everything that it calls", () => {
+  assert.deepEqual(
+    valuesOf({ rbd, nfs }).workloads.api!.dependsOn!.filter((name) => !name.startsWith("Job/")),
+    ["StatefulSet/scheduler", "StatefulSet/volume-rbd", "StatefulSet/volume-nfs"],
+  );
+});
+
 test("only what has to do with a node's disks or mounts may do more than the service's user", () => {
   const more = Object.entries(all.workloads).filter(
     ([, { privileges, host }]) =>
