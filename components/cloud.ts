@@ -22,6 +22,7 @@ import { createMonitoring } from "./monitoring/create";
 import { monitoringNamespace, type NamespaceName, namespaceObject } from "./namespace";
 import { checkServices } from "./openstack";
 import { fixedVolumes, preflight } from "./preflight";
+import { warnOfBrokenRules } from "./production-rules";
 import { hasLog } from "./openstack/backups/target";
 import { createServices } from "./services";
 
@@ -83,6 +84,7 @@ export class Cloud extends pulumi.ComponentResource {
           refuseImpossibleChanges(volumesWithoutGrowth),
           awaitRollouts(),
           pullImages(settings),
+          ...(settings.footprint === "base" ? [warnOfBrokenRules] : []),
         ],
       },
     );
