@@ -31,9 +31,11 @@ export async function settingsOf(stack: string): Promise<Settings> {
   return readSettings(readableConfig(config));
 }
 
+export const isEncrypted = (setting: string): boolean => setting.includes('"secure":"');
+
 /** What is encrypted, a password, only Pulumi can read. */
 export const readableConfig = (config: Record<string, string>): Record<string, string> =>
-  Object.fromEntries(Object.entries(config).filter(([, text]) => !text.includes('"secure":"')));
+  Object.fromEntries(Object.entries(config).filter(([, text]) => !isEncrypted(text)));
 
 /** Names and tags that a stack's images have in a registry of one's own, such as `mariadb:11.8`. */
 const namesOf = (settings: Settings): string[] =>

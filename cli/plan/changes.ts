@@ -16,6 +16,8 @@ export interface Difference {
   /** Services whose programs run in one of them only. */
   added: string[];
   removed: string[];
+  /** Settings that differ, and were left out of both for want of the stack's key. */
+  encrypted?: string[];
 }
 
 /** An object of a stack. */

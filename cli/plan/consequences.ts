@@ -5,6 +5,7 @@ import { checkChange } from "../../components/infrastructure/changes";
 import { isIni, parseIni } from "../../releases/catalogue/ini";
 import { tablesOf } from "../../releases/tables";
 import { skippedRelease } from "../../releases/upgrades";
+import { type CatalogueChange, catalogueChangesIn } from "./catalogue";
 import { type Change, type Difference, lastingName, serviceOf } from "./changes";
 import { type Restart, restartIn } from "./restarts";
 
@@ -16,10 +17,13 @@ export interface Consequences {
   removed: string[];
   /** Services whose databases are brought to another release. */
   migrations: Migration[];
+  catalogue: CatalogueChange[];
   restarts: Restart[];
   options: OptionChange[];
   images: { service: string; from: string; to: string }[];
   sizes: { what: string; field: string; from: string; to: string }[];
+  /** Settings that differ, of which nothing more is known. */
+  encrypted: string[];
   /** All that change, by kind and name. */
   objects: string[];
 }
@@ -40,7 +44,7 @@ export interface OptionChange {
   to?: string;
 }
 
-export function consequencesOf({ changes, added, removed }: Difference): Consequences {
+export function consequencesOf({ changes, added, removed, encrypted = [] }: Difference): Consequences {
   const lasting = changes.filter(
     (change): change is Required<Change> => change.before !== undefined && change.after !== undefined,
   );
@@ -50,10 +54,12 @@ export function consequencesOf({ changes, added, removed }: Difference): Consequ
     lost: changes.filter(losesData).map(({ before }) => describe(before!)),
     ...{ added, removed },
     migrations: lasting.flatMap(migrationIn),
+    catalogue: distinct(lasting.flatMap(catalogueChangesIn)),
     restarts: lasting.flatMap(restartIn),
     options: lasting.flatMap(optionsIn),
     images: distinct(lasting.flatMap(imagesIn)),
     sizes: lasting.flatMap(sizesIn),
+    encrypted,
     objects: changes.map(({ before, after = before! }) => `${after.kind} ${lastingName(after)}`),
   };
 }
@@ -143,9 +149,14 @@ const sizes: Record<string, Record<string, (object: KubeObject) => unknown>> = {
     "pods at most": ({ spec }) => spec.maxReplicas,
   },
   StatefulSet: { pods: ({ spec }) => spec.replicas },
-  MariaDB: { servers: ({ spec }) => spec.replicas, "volume of each": ({ spec }) => spec.storage?.size },
+  MariaDB: {
+    servers: ({ spec }) => spec.replicas,
+    "memory of each": ({ spec }) => spec.resources?.requests?.memory,
+    "volume of each": ({ spec }) => spec.storage?.size,
+  },
   RabbitmqCluster: {
     brokers: ({ spec }) => spec.replicas,
+    "memory of each": ({ spec }) => spec.resources?.requests?.memory,
     "volume of each": ({ spec }) => spec.persistence?.storage,
   },
   PersistentVolumeClaim: { size: ({ spec }) => spec.resources?.requests?.storage },

@@ -6,7 +6,7 @@ import { UserError } from "../../components/error";
 import { backendUrl } from "../../local/environment";
 import { attempt, run } from "../../local/run";
 import { overlaid } from "../../settings/overlay";
-import { readableConfig } from "../images/stack";
+import { isEncrypted, readableConfig } from "../images/stack";
 import { type Difference, differenceOf, type StackObject } from "./changes";
 
 /** A state in `pulumi preview --json`. */
@@ -47,11 +47,20 @@ export async function differenceFromCommit(
       fromNothing(tree, stack),
       fromNothing(folder, stack, { policyPacks }),
     ]);
-    return differenceOf(before, after);
+    return { ...differenceOf(before, after), encrypted: encryptedChanges(tree, folder, stack) };
   } finally {
     await attempt("git", ["worktree", "remove", "--force", tree], { cwd: folder });
     rmSync(tree, { recursive: true, force: true });
   }
+}
+
+/** Keys of the settings that differ between two checkouts, and that one of them has encrypted. */
+export function encryptedChanges(before: string, after: string, stack: string): string[] {
+  const read = (folder: string) => overlaid({}, join(folder, `Pulumi.${stack}.yaml`));
+  const [old, now] = [read(before), read(after)];
+  return Object.keys({ ...old, ...now }).filter(
+    (key) => old[key] !== now[key] && [old[key], now[key]].some((text = "") => isEncrypted(text)),
+  );
 }
 
 /**

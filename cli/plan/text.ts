@@ -1,18 +1,22 @@
+import type { CatalogueChange } from "./catalogue";
 import { type Change, lastingName } from "./changes";
 import type { Consequences, Migration, OptionChange } from "./consequences";
 import type { Restart } from "./restarts";
 
 /** In this order, the weightiest first; a part without lines is left out. */
 export function textOf(stack: string, found: Consequences, markdown = false): string {
+  const kept = found.lost.length === 0 ? "; its data stays" : "";
   const parts: [title: string, lines: string[]][] = [
     ["Data that goes", found.lost.map((what) => `${what}. To keep it: \`genestack:retainData: true\``)],
-    ["Services that go", found.removed.map((name) => `${name}, which is in no catalogue afterwards`)],
+    ["Services that go", found.removed.map((name) => `${name}, which is in no catalogue afterwards${kept}`)],
     ["Services that come", found.added],
     ["Databases that migrate, after a restore point", found.migrations.map(migration)],
+    ["Catalogue", found.catalogue.map(catalogueChange)],
     ["Restarts", restarts(found.restarts)],
     ["Options", options(found.options)],
     ["Images", found.images.map(({ service, from, to }) => `${service}: ${from} -> ${to}`)],
     ["Sizes", found.sizes.map(({ what, field, from, to }) => `${what}, ${field}: ${from} -> ${to}`)],
+    ["Changed settings that are encrypted, and left out of this plan", found.encrypted],
   ];
   const shown = parts.filter(([, lines]) => lines.length > 0);
   if (shown.length === 0 && found.objects.length > 0)
@@ -61,6 +65,9 @@ const migration = ({ service, from, to, open }: Migration): string =>
   `${service}, from ${from} to ${to}. \`genestack rollback\` takes it back ${
     open ? "with what was written since" : "with the data of before: what is written since would be lost"
   }`;
+
+const catalogueChange = ({ what, from, to }: CatalogueChange): string =>
+  `${what}: ${from} -> ${to}${what === "region" ? "; clients that name the old one find no service" : ""}`;
 
 /** One line for the workloads of a service that clients notice alike. */
 function restarts(all: Restart[]): string[] {

@@ -70,7 +70,7 @@ Options
     assert.equal(
       await told({ "genestack:services": ["keystone", "glance"] }),
       `Services that go
-- placement, which is in no catalogue afterwards`,
+- placement, which is in no catalogue afterwards; its data stays`,
     );
   });
 
@@ -92,7 +92,10 @@ Options
   test("Another name of the region", async () => {
     assert.equal(
       await told({ "genestack:region": "North" }),
-      `Restarts
+      `Catalogue
+- region: RegionOne -> North; clients that name the old one find no service
+
+Restarts
 - glance: api, one pod after the other; no request fails
 - placement: api, one pod after the other; no request fails
 
@@ -100,6 +103,16 @@ Options
 - glance-api.conf [keystone_authtoken] region_name: RegionOne -> North
 - placement.conf [keystone_authtoken] region_name: RegionOne -> North
 - glance-api.conf [barbican] barbican_region_name: RegionOne -> North`,
+    );
+  });
+
+  test("Another domain", async () => {
+    assert.equal(
+      (await told({ "genestack:domain": "example.net" })).split("\n\n")[0],
+      `Catalogue
+- glance: https://image.cloud.example.org -> https://image.example.net
+- placement: https://placement.cloud.example.org -> https://placement.example.net
+- keystone: https://identity.cloud.example.org/v3 -> https://identity.example.net/v3`,
     );
   });
 

@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
 import { consequencesOf } from "../../../cli/plan/consequences";
+import { encryptedChanges } from "../../../cli/plan/preview";
 import { foldedObjects, textOf } from "../../../cli/plan/text";
 
 const configMap = (value: string) => ({
@@ -46,5 +50,33 @@ test("A change that restarts nothing is not told as none", () => {
   assert.equal(
     told("CronJob", "backup-points", {}, { suspend: true }),
     "Changes without a restart\n- CronJob backup-points",
+  );
+});
+
+test("More memory for the database is a size", () => {
+  const memory = (memory: string) => ({ resources: { requests: { memory } } });
+  assert.match(
+    told("MariaDB", "database", memory("4Gi"), memory("8Gi")),
+    /^Sizes\n- database, memory of each: 4Gi -> 8Gi$/m,
+  );
+});
+
+test("A change of an encrypted setting is not told as none", (context) => {
+  const parent = mkdtempSync(join(tmpdir(), "genestack-plan-"));
+  context.after(() => rmSync(parent, { recursive: true }));
+  const checkout = (name: string) => {
+    const config = {
+      "genestack:region": name,
+      "genestack:imageRegistryLogin": { username: name, password: { secure: "v1:a" } },
+      "genestack:domain": { secure: "v1:b" },
+    };
+    mkdirSync(join(parent, name));
+    writeFileSync(join(parent, name, "Pulumi.base.yaml"), JSON.stringify({ config }));
+    return join(parent, name);
+  };
+  const encrypted = encryptedChanges(checkout("old"), checkout("new"), "base");
+  assert.equal(
+    textOf("base", consequencesOf({ changes: [], added: [], removed: [], encrypted })),
+    "Changed settings that are encrypted, and left out of this plan\n- genestack:imageRegistryLogin",
   );
 });
