@@ -7,7 +7,7 @@ export const versions: Command = {
   Compares the pods of the cloud that KUBECONFIG names with the releases and images of the stack. It reads pods, and nothing
   else.
   --stack NAME  that of Pulumi.NAME.yaml; default: base
-  --packages    look into a pod of each service for the version of its package, for which one must be allowed to run commands there
+  --packages    look into a pod of each service and server for the version of its package; needs the right to run commands there
   --json        for programs
 exit code: 0 where all runs as declared, otherwise 1`,
   run: async (args) => {
@@ -19,14 +19,15 @@ exit code: 0 where all runs as declared, otherwise 1`,
     });
     const { readPods } = await import("./versions/pods");
     const { componentsOf, reportOf } = await import("./versions/components");
-    const { packagesIn } = await import("./versions/packages");
+    const { packageOf } = await import("./versions/packages");
     const settings = await settingsOf(values.stack);
     const components = componentsOf(settings, await readPods(settings));
-    const packages = values.packages ? await packagesIn(components) : undefined;
-    const found = components.map((component) => ({
-      ...component,
-      ...(packages ? { package: packages[component.name] } : {}),
-    }));
+    const found = await Promise.all(
+      components.map(async (component) => ({
+        ...component,
+        package: values.packages ? await packageOf(component) : undefined,
+      })),
+    );
     if (values.json) printJson(found);
     else console.log(reportOf(found));
     return found.some(({ drift }) => drift.length > 0) ? 1 : 0;

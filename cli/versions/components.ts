@@ -24,6 +24,8 @@ export interface Component {
 export function componentsOf(settings: Settings, running: RunningContainer[]): Component[] {
   const known = new Set(settings.services.map((service) => imageOf(settings, service)));
   const others = imagesOf(settings).filter((image) => !known.has(image));
+  // A patch may name an image.
+  const written = JSON.stringify(settings);
   // What stands beside a service's own programs has an image of its own, which is declared as well.
   const own = running.filter(({ image }) => !others.includes(image));
   const services = settings.services.map((service) => serviceOf(settings, service, own));
@@ -38,7 +40,7 @@ export function componentsOf(settings: Settings, running: RunningContainer[]): C
   return [
     ...services,
     ...companions.filter(({ containers }) => containers.length > 0),
-    ...strangers(foreign),
+    ...strangers(foreign).map((one) => (written.includes(`"${one.image}"`) ? { ...one, drift: [] } : one)),
   ];
 }
 
@@ -69,7 +71,7 @@ function component(declared: Pick<Component, "name" | "image">, containers: Runn
   return { ...declared, digests, containers, drift };
 }
 
-/** By image: what neither the stack nor its patches name. */
+/** By image: what runs with one that is not the stack's own choice. */
 function strangers(containers: RunningContainer[]): Component[] {
   return [...new Set(containers.map(({ image }) => image))].map((image) => {
     const own = containers.filter((container) => container.image === image);

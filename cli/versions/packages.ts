@@ -1,6 +1,12 @@
 import { attempt } from "../../local/run";
 import type { Component } from "./components";
 
+/** A command in a container, and where its output has the version. */
+interface Query {
+  command: string[];
+  version: RegExp;
+}
+
 /** Names of packages that are not those of their services. */
 const packages: Record<string, string> = {
   freezer: "freezer_api",
@@ -9,31 +15,42 @@ const packages: Record<string, string> = {
   skyline: "skyline_apiserver",
 };
 
-/** Service -> version of its package in a pod of it, or why that is not known. */
-export async function packagesIn(components: Component[]): Promise<Record<string, string>> {
-  const services = components.filter(({ release }) => release !== undefined);
-  const found = await Promise.all(
-    services.map(async (service): Promise<[string, string]> => [service.name, await packageIn(service)]),
-  );
-  return Object.fromEntries(found);
+/** By the name of the image, whose tag may name a series only. That of an operator is its whole version. */
+const servers: Record<string, string[]> = {
+  bind: ["named", "-v"],
+  bind9: ["named", "-v"],
+  haproxy: ["haproxy", "-v"],
+  libvirt: ["libvirtd", "--version"],
+  mariadb: ["mariadbd", "--version"],
+  memcached: ["memcached", "-V"],
+  openvswitch: ["ovs-vsctl", "--version"],
+  ovn: ["ovn-nbctl", "--version"],
+  rabbitmq: ["rabbitmqctl", "version"],
+  valkey: ["valkey-server", "--version"],
+};
+
+function queryOf({ name, release }: Component): Query | undefined {
+  if (release === undefined) return servers[name] && { command: servers[name], version: /(\d+\.\d+\.\d+)/ };
+  // Python would take a second in each pod.
+  const list = `ls -d /var/lib/openstack/lib/python3*/site-packages/${packages[name] ?? name}-*.dist-info`;
+  return { command: ["sh", "-c", list], version: /-([0-9][^-/]*)\.dist-info$/m };
 }
 
-async function packageIn({ name, containers }: Component): Promise<string> {
-  const container = containers.find(({ ready }) => ready);
+/** The version of a service's or server's package in one of its pods, or why that is not known. */
+export async function packageOf(component: Component): Promise<string | undefined> {
+  const query = queryOf(component);
+  if (!query) return undefined;
+  const container = component.containers.find(({ ready }) => ready);
   if (!container) return "no pod is ready";
-  const wanted = packages[name] ?? name;
-  // Python would take a second in each pod.
-  const list = `ls -d /var/lib/openstack/lib/python3*/site-packages/${wanted}-*.dist-info`;
   const exec = [
     "exec",
     `--namespace=${container.namespace}`,
     container.pod,
     `--container=${container.container}`,
   ];
-  const { code, stdout, stderr } = await attempt("kubectl", [...exec, "--", "sh", "-c", list], {
-    timeout: 30,
-  });
-  const [, version] = /-([0-9][^-/]*)\.dist-info$/m.exec(stdout) ?? [];
+  const { stdout, stderr } = await attempt("kubectl", [...exec, "--", ...query.command], { timeout: 30 });
+  const [, version] = query.version.exec(stdout) ?? [];
   if (version) return version;
-  return code !== 0 && /forbidden/i.test(stderr) ? "not allowed to look" : "not in the image";
+  if (/forbidden/i.test(stderr)) return "not allowed to look";
+  return /no such file|executable file not found/i.test(stderr) ? "not in the image" : "no answer";
 }

@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
 import { componentsOf, reportOf } from "../../../cli/versions/components";
+import { packageOf } from "../../../cli/versions/packages";
 import type { RunningContainer } from "../../../cli/versions/pods";
 import { maintenanceOf } from "../../../releases/maintenance";
 import { imageOf, imagesOf } from "../../../settings/images";
@@ -66,4 +70,36 @@ test("Releases get fixes up to a day", () => {
   const on = (day: string) => maintenanceOf("2025.2", new Date(`${day}T12:00:00Z`));
   assert.deepEqual([on("2027-04-28"), on("2027-04-29")], ["2027-04-28", "over"]);
   assert.deepEqual([maintenanceOf("2024.1"), maintenanceOf("2030.1")], ["over", undefined]);
+});
+
+test("An image that a patch gives a server is no drift", () => {
+  const image = "own/memcached:1.6.39";
+  const patch = [{ op: "replace", path: "/spec/template/spec/containers/0/image", value: image }];
+  const cache = { ...settings.cache, patches: [{ target: { kind: "StatefulSet" }, patch }] };
+  const running = [container(), glance, container({ pod: "cache-0", service: "memcached", image })];
+  const drifting = (given: object) =>
+    componentsOf({ ...settings, ...given }, running).flatMap(({ name, drift }) => drift.map(() => name));
+  assert.deepEqual([drifting({}), drifting({ cache })], [["memcached"], []]);
+});
+
+test("A package's version is read from a pod, and what is not known is said", async (context) => {
+  const folder = mkdtempSync(join(tmpdir(), "genestack-versions-"));
+  const path = process.env.PATH;
+  process.env.PATH = `${folder}:${path}`;
+  context.after(() => {
+    process.env.PATH = path;
+    rmSync(folder, { recursive: true });
+  });
+  const running = [container(), { ...glance, ready: false }, container({ image: haproxy })];
+  const [keystone, unready, proxy] = componentsOf(settings, running);
+  const answered = (script: string, component = keystone!) => {
+    writeFileSync(join(folder, "kubectl"), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    return packageOf(component);
+  };
+  assert.equal(await answered("echo /lib/python3.11/site-packages/keystone-25.0.0.dist-info"), "25.0.0");
+  assert.equal(await answered("echo HAProxy version 3.0.11-1+deb13u5 2026/11/18", proxy), "3.0.11");
+  assert.equal(await answered("exit 1", unready), "no pod is ready");
+  assert.equal(await answered("echo ls: No such file or directory >&2; exit 2"), "not in the image");
+  assert.equal(await answered("echo 'Error from server (Forbidden)' >&2; exit 1"), "not allowed to look");
+  assert.equal(await answered("echo error dialing backend >&2; exit 1"), "no answer");
 });
