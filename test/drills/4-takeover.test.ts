@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { get } from "node:https";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { run } from "../../local/run";
+import { defaultServices } from "../../settings/schema";
 import { type Checkout, cloneProject } from "../support/checkout";
 import { project } from "../support/preview";
 
@@ -35,8 +36,8 @@ async function holders(): Promise<string[]> {
   return (await checkout.shell(uids)).trim().split(" ");
 }
 
-async function up(): Promise<string> {
-  const { code, stdout, stderr } = await checkout.make("up");
+async function up(...variables: string[]): Promise<string> {
+  const { code, stdout, stderr } = await checkout.make("up", ...variables);
   assert.equal(code, 0, stdout.slice(-5000) + stderr);
   return stdout;
 }
@@ -81,4 +82,52 @@ test("A cloud of the last release is taken over whole, and its tokens go on", as
     get(`${keystone}/auth/tokens`, { headers, ca }, ({ statusCode }) => done(statusCode)).on("error", fail),
   );
   assert.equal(status, 200);
+});
+
+const further = ["designate", "octavia", "magnum", "masakari", "ironic"];
+
+/** Changes one line of the stack's file, and updates the cloud. */
+async function choose(services: string[]): Promise<void> {
+  const file = join(checkout.folder, "Pulumi.aio.yaml");
+  const line = `  genestack:services: [${services.join(", ")}]\n`;
+  writeFileSync(
+    file,
+    readFileSync(file, "utf8").replace(/(?<=config:\n)( {2}genestack:services: .*\n)?/, line),
+  );
+  // Writing the state at each of hundreds of steps would take most of the time.
+  await up("PULUMI_SKIP_CHECKPOINTS=true");
+}
+
+test("It gets further services by one line, and loses nothing when they go and come back", async () => {
+  const { shell } = checkout;
+  const before = await belongings();
+  await choose([...defaultServices, ...further]);
+  await shell(`
+    openstack zone create --email admin@example.org kept.example.
+    openstack loadbalancer create --name kept --vip-subnet-id private --wait
+    echo disk | openstack image create kept --property os_distro=fedora-coreos
+    openstack coe cluster template create kept --coe kubernetes --image kept --external-network external --flavor m1.small
+    openstack baremetal node create --name kept --driver fake-hardware
+    echo "heat_template_version: wallaby" > template
+    openstack stack create --wait --template template kept`);
+  const furtherBelongings = () =>
+    shell(`
+      openstack zone show kept.example. -f value -c id
+      openstack loadbalancer show kept -f value -c id -c provisioning_status
+      openstack coe cluster template show kept -f value -c uuid
+      openstack segment show nodes -f value -c uuid
+      openstack baremetal node show kept -f value -c uuid
+      openstack stack show kept -f value -c id`);
+  const trustList = () => shell("openstack trust list -f value");
+  const [had, trusts] = [await furtherBelongings(), await trustList()];
+  assert.notEqual(trusts.trim(), "");
+
+  // Heat goes as well, whose stacks work by trusts to its user.
+  await choose(defaultServices.filter((name) => name !== "heat"));
+  assert.deepEqual(await belongings(), before);
+  const users = await shell("openstack user list --domain service --long -f value -c Name -c Enabled");
+  for (const name of [...further, "heat"]) assert.match(users, new RegExp(`^${name} False$`, "m"));
+
+  await choose([...defaultServices, ...further]);
+  assert.deepEqual([await furtherBelongings(), await trustList()], [had, trusts]);
 });

@@ -100,6 +100,7 @@ const panels = {
     "/network/dns/zones": "Create Zone",
     "/network/load-balancers": "Create Loadbalancer",
     "/container-infra/clusters": "Create Cluster",
+    "/compute/baremetal-node-admin": "Create Node",
     "/ha/segments-admin": "Create Segment",
   },
 };
