@@ -128,6 +128,8 @@ export function horizon({
                 ...{ retry_attempts: 0, dead_timeout: 300 },
               },
             },
+            // Each pod's own. With those of a pod that has other panels, it would not find its compressed files.
+            template_fragments: { BACKEND: "django.core.cache.backends.locmem.LocMemCache" },
           },
           OPENSTACK_KEYSTONE_URL: `${keystone.internalUrl}/v3`,
           OPENSTACK_ENDPOINT_TYPE: "internalURL",

@@ -269,7 +269,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-local-settings-py-29adbd339579
+                  name: horizon-local-settings-py-f73ae47f1dad
         - name: programs
           projected:
             sources:
@@ -479,7 +479,7 @@ metadata:
   name: horizon-dashboard-programs-6d0a9865ac59
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-29adbd339579
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-f73ae47f1dad
 apiVersion: v1
 data:
   local_settings.py: |
@@ -509,6 +509,9 @@ data:
                 "retry_attempts": 0,
                 "dead_timeout": 300,
             },
+        },
+        "template_fragments": {
+            "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
         },
     }
     OPENSTACK_KEYSTONE_URL = "http://keystone-api.openstack.svc:5000/v3"
@@ -550,7 +553,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-local-settings-py-29adbd339579
+  name: horizon-local-settings-py-f73ae47f1dad
   namespace: openstack
 ---
 # kubernetes:core/v1:Service horizon-chart/Service/openstack/horizon-dashboard

@@ -269,7 +269,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-local-settings-py-0784f181ecf5
+                  name: horizon-local-settings-py-47c9ee230093
         - name: programs
           projected:
             sources:
@@ -479,7 +479,7 @@ metadata:
   name: horizon-dashboard-programs-6d0a9865ac59
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-0784f181ecf5
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-47c9ee230093
 apiVersion: v1
 data:
   local_settings.py: |
@@ -511,6 +511,9 @@ data:
                 "retry_attempts": 0,
                 "dead_timeout": 300,
             },
+        },
+        "template_fragments": {
+            "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
         },
     }
     OPENSTACK_KEYSTONE_URL = "http://keystone-api.openstack.svc:5000/v3"
@@ -552,7 +555,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-local-settings-py-0784f181ecf5
+  name: horizon-local-settings-py-47c9ee230093
   namespace: openstack
 ---
 # kubernetes:core/v1:Service horizon-chart/Service/openstack/horizon-dashboard
