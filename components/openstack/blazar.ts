@@ -74,8 +74,7 @@ export function blazar({
         databases: [],
       },
     },
-    // Neutron, Nova, Placement.
-    peers: [9696, 8774, 8778],
+    calls: ["neutron", "nova", "placement"],
     config: config("blazar", {
       [file]: {
         DEFAULT: {

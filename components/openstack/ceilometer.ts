@@ -97,8 +97,7 @@ export function ceilometer({
     secrets: { keystone: "password", telemetry: "password" },
     identity: { users: { ceilometer: { secret: "keystone", roles: ["admin"] } } },
     texts: Object.fromEntries(Object.entries(files).map(([file, content]) => [file, renderYaml(content)])),
-    // Gnocchi, Cinder, Glance, Neutron, Nova.
-    peers: [gnocchi.port, 8776, 9292, 9696, 8774],
+    calls: ["gnocchi", "cinder", "glance", "neutron", "nova"],
     config: config("ceilometer", {
       "ceilometer.conf": {
         notification: { workers },

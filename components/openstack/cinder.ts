@@ -206,8 +206,7 @@ export function cinder({
       },
     },
     egress: storage.egress,
-    // Glance, Nova, Barbican.
-    peers: [9292, 8774, 9311],
+    calls: ["glance", "nova", "barbican"],
     config: config("cinder", {
       "cinder.conf": {
         DEFAULT: {

@@ -112,8 +112,7 @@ export function cloudkitty(args: CloudkittySurroundings) {
       [metrics]: renderYaml(metricsFile(periodOf(given))),
       ...(prices ? { [pricesFile]: JSON.stringify(prices) } : {}),
     },
-    // Gnocchi.
-    peers: [8041],
+    calls: ["gnocchi"],
     config: config("cloudkitty", {
       [file]: {
         // In the service's own database. The other kind of storage wants a database server that is no relational one.

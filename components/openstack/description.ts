@@ -1,4 +1,5 @@
 import type { Policies } from "../../releases/catalogue/policies";
+import type { ApiName } from "./api-ports";
 import type { Configuration, Groups, OptionValue } from "./configuration";
 import { environment } from "./program";
 import type { EnvValues, PodValues, VolumeValues, WorkloadValues } from "./values";
@@ -71,7 +72,9 @@ export interface ServiceDescription<Options = Configuration> {
   egress?: (number | [first: number, last: number])[];
   /** Web servers that it connects to for its users, who say which. */
   web?: WebAccess;
-  /** Ports of the cloud's other services that it connects to. */
+  /** APIs that it calls, beside Keystone and its own. */
+  calls?: readonly ApiName[];
+  /** Further ports in its namespace that it connects to. */
   peers?: number[];
 }
 

@@ -124,7 +124,7 @@ export function designate(args: DesignateSurroundings) {
       ),
     },
     // Neutron, for the reverse names of floating addresses.
-    peers: [9696],
+    calls: ["neutron"],
     config: config("designate", {
       [file]: {
         "network_api:neutron": {

@@ -96,8 +96,20 @@ export function heat({
     },
     // Templates may lie on web servers.
     web: { ports: [80, 443], private: webServers },
-    // The services of which it makes resources: Nova, Cinder, Designate, Glance, Barbican, Neutron, Octavia.
-    peers: [8774, 8776, 9001, 9292, 9311, 9696, 9876],
+    // Every service that heat/engine/resources/openstack has resource types for.
+    calls: [
+      "glance",
+      "barbican",
+      "cinder",
+      "neutron",
+      "nova",
+      "designate",
+      "octavia",
+      "magnum",
+      "ironic",
+      "zaqar",
+      "blazar",
+    ],
     config: config("heat", {
       "heat.conf": {
         DEFAULT: {

@@ -83,8 +83,7 @@ export function ironic({
     afterwards: {
       "online-migrations": { command: [`${environment}/bin/ironic-dbsync`, "online_data_migrations"] },
     },
-    // Cinder, Glance, Neutron, Nova.
-    peers: [8776, 9292, 9696, 8774],
+    calls: ["cinder", "glance", "neutron", "nova"],
     config: config("ironic", {
       "ironic.conf": {
         DEFAULT: {

@@ -172,8 +172,6 @@ export function keystone({
     },
     overlays: domainFiles(domains),
     egress: [...ldapPorts(domains), ...(providers.egress ?? [])],
-    // Jobs speak to the API.
-    peers: [apiPort],
     programs: providers.programs,
     secrets: {
       admin: "password",

@@ -68,8 +68,7 @@ export function magnum({
     },
     secrets: { "domain-admin": "password" },
     migrations: { "db-sync": [`${environment}/bin/magnum-db-manage`, "upgrade"] },
-    // Heat, Cinder, Glance, Barbican, Neutron, Nova, Octavia.
-    peers: [8004, 8776, 9292, 9311, 9696, 8774, 9876],
+    calls: ["heat", "cinder", "glance", "barbican", "neutron", "nova", "octavia"],
     // Clusters, the one that makes them included, and charts.
     egress: [443, 6443],
     config: config("magnum", {

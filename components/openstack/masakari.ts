@@ -66,8 +66,7 @@ export function masakari({
     },
     checksUpgrades: true,
     migrations: { "db-sync": [`${environment}/bin/masakari-manage`, "db", "sync"] },
-    // Nova.
-    peers: [8774],
+    calls: ["nova"],
     config: config("masakari", {
       [file]: {
         DEFAULT: {

@@ -71,8 +71,9 @@ export function neutron(args: NeutronSurroundings) {
       : { afterwards: { "ovn-sync": ovnSync(args) } }),
     cronJobs: { "ovn-repair": ovnRepair(args) },
     secrets: { metadata: "password" },
-    // OVN's databases, Nova's API, Placement's and Designate's.
-    peers: [6641, 6642, 8774, 8778, ...(args.named ? [9001] : [])],
+    calls: ["nova", "placement", ...(args.named ? (["designate"] as const) : [])],
+    // OVN's databases.
+    peers: [6641, 6642],
     config: neutronConfig(args),
   } satisfies ServiceDescription<Config<"neutron">>;
 }

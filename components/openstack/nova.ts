@@ -186,8 +186,7 @@ export function nova(args: NovaSurroundings) {
         },
       },
     },
-    // Glance, Placement, Neutron, Cinder, Barbican.
-    peers: [9292, 8778, 9696, 8776, 9311, ...(machines?.peers ?? [])],
+    calls: ["glance", "placement", "neutron", "cinder", "barbican", ...(machines?.calls ?? [])],
     egress: console === "novnc" ? [consolePorts] : [],
     config: config("nova", {
       "nova.conf": {

@@ -81,8 +81,9 @@ export function octavia(args: OctaviaSurroundings) {
     cronJobs: amphora?.cronJobs,
     secrets: amphora?.secrets,
     texts: amphora?.texts,
-    // OVN's databases, and Neutron.
-    peers: [6641, 6642, 9696, ...(amphora?.peers ?? [])],
+    calls: ["neutron", ...(amphora?.calls ?? [])],
+    // OVN's databases.
+    peers: [6641, 6642, ...(amphora?.peers ?? [])],
     config: config("octavia", {
       "octavia.conf": {
         api_settings: {

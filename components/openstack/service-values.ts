@@ -1,6 +1,7 @@
 import { mebibytes } from "../infrastructure/resources";
 import { optionTypes } from "../../releases/catalogue/check";
 import { policyFile } from "../../releases/catalogue/policies";
+import { apiPorts } from "./api-ports";
 import {
   type Configuration,
   mergeConfiguration,
@@ -166,6 +167,8 @@ function egress(description: ServiceDescription, around: Surroundings): ServiceV
     ...(queue ? [queue.port] : []),
     ...cache.servers.map((server) => Number(server.split(":")[1])),
     ...(keystone ? [Number(new URL(keystone.internalUrl).port)] : []),
+    ...Object.values(description.workloads).flatMap(({ port }) => port ?? []),
+    ...(description.calls ?? []).map((service) => apiPorts[service]),
     ...(description.peers ?? []),
   ];
   const anywhere = [...new Set([...(description.egress ?? []), ...limitsEgress(description, keystone)])];

@@ -36,5 +36,5 @@ export const bareMetal = (region: string, keystoneUrl: string) =>
         },
       })["nova.conf"],
     },
-    peers: [port],
+    calls: ["ironic" as const],
   }) satisfies Partial<ServiceDescription<Config<"nova">>>;

@@ -66,8 +66,8 @@ export function amphoraProvider(amphora: Amphora, args: OctaviaSurroundings) {
     cronJobs: { "certificates-renew": { ...renewCertificates, schedule: "35 3 * * *" } },
     secrets: { amphora: "filled", ...jobboard.secrets },
     texts: { [resourcesFile]: `${JSON.stringify(resources, undefined, 2)}\n` },
-    // Nova, Glance, Barbican.
-    peers: [8774, 9292, 9311, ...jobboard.peers],
+    calls: ["nova", "glance", "barbican"],
+    peers: jobboard.peers,
     config: config("octavia", {
       "octavia.conf": {
         oslo_messaging: { topic: "octavia_prov" },
