@@ -14,6 +14,12 @@ config:
   genestack:region:
     description: Name of the OpenStack region.
     default: RegionOne
+  genestack:clusterDomain:
+    description: DNS domain of the Kubernetes cluster (the kubelet's clusterDomain).
+    default: cluster.local
+  genestack:nodes:
+    description: "Placement: controlPlane, compute and network, each with labels (a node selector) and tolerations (as in a pod)."
+    default: {}
   genestack:gateway:
     description: >-
       What leads to the services under their names: certificate with acme (server, ca, email, dns), authority (secret), issuer and

@@ -19,6 +19,7 @@ import { processors, size } from "../components/quantities";
 import { backup, restore } from "./backup";
 import { gateway, internalTls } from "./gateway";
 import { network } from "./network";
+import { nodeRoles } from "./placement";
 
 /** Services that can be deployed, in install order, with the services that each of them needs. */
 export const requirements = {
@@ -187,6 +188,12 @@ export const schema = z.strictObject({
     .string()
     .regex(/^[A-Za-z0-9][A-Za-z0-9._-]*$/, "letters, digits, dots, dashes")
     .default("RegionOne"),
+  /** DNS domain of the Kubernetes cluster. */
+  clusterDomain: hostName
+    .refine((name) => !isIPv4(name), "a DNS domain such as cluster.local")
+    .default("cluster.local"),
+  /** Labels and tolerations of control-plane, compute and network nodes. */
+  nodes: nodeRoles,
   /** What leads to the services under their names. Default: something that is none of this stack's. */
   gateway,
   /** Whether services speak TLS with each other, and with database, queue and cache. */

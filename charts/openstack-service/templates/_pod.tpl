@@ -189,6 +189,12 @@ projected:
 {{- else if .secret -}}
 secret:
   secretName: {{ .secret }}
+  {{- with .keys }}
+  items:
+    {{- range . }}
+    - { key: {{ . | quote }}, path: {{ . | quote }} }
+    {{- end }}
+  {{- end }}
   # With the pods' fsGroup: readable by the service and no one else.
   defaultMode: 0440
 {{- else if .host -}}

@@ -1,0 +1,55 @@
+import { z } from "zod";
+import type { Settings } from "./schema";
+
+const labelName = /^[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$/;
+const labelPrefix = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?\//;
+
+/** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */
+const key = z
+  .string()
+  .refine(
+    (text) => labelName.test(text.replace(labelPrefix, "")),
+    "a Kubernetes key such as dedicated or node-role.kubernetes.io/control-plane",
+  );
+const value = z
+  .string()
+  .refine((text) => text === "" || labelName.test(text), "up to 63 letters, digits, dots and dashes");
+
+/** The API server's own rules, so that a mistake stops the preview: validateTolerations in pkg/apis/core/validation. */
+const toleration = z
+  .strictObject({
+    key: key.optional(),
+    operator: z.enum(["Equal", "Exists"]).optional(),
+    value: value.optional(),
+    effect: z.enum(["NoSchedule", "PreferNoSchedule", "NoExecute"]).optional(),
+    tolerationSeconds: z.int().min(0).optional(),
+  })
+  .refine((one) => one.key !== undefined || one.operator === "Exists", "given a key, or operator: Exists")
+  .refine((one) => one.operator !== "Exists" || !one.value, "without a value, as its operator is Exists")
+  .refine(
+    (one) => one.tolerationSeconds === undefined || one.effect === "NoExecute",
+    "of effect NoExecute, as it has tolerationSeconds",
+  );
+export type Toleration = z.output<typeof toleration>;
+
+const role = z
+  .strictObject({ labels: z.record(key, value).optional(), tolerations: z.array(toleration).default([]) })
+  .prefault({});
+
+/** `genestack:nodes`: the labels that select the nodes of each role, and the taints that its pods tolerate. */
+export const nodeRoles = z.strictObject({ controlPlane: role, compute: role, network: role }).prefault({});
+
+/** Scheduling fields of a pod spec. */
+export interface PodPlacement {
+  nodeSelector?: Record<string, string>;
+  tolerations?: Toleration[];
+}
+
+/** Placement of every pod that is neither a node agent nor tied to nodes of its own. Empty unless it is set. */
+export function controlPlanePlacement({ nodes }: Pick<Settings, "nodes">): PodPlacement {
+  const { labels = {}, tolerations } = nodes.controlPlane;
+  return {
+    ...(Object.keys(labels).length > 0 ? { nodeSelector: labels } : {}),
+    ...(tolerations.length > 0 ? { tolerations } : {}),
+  };
+}
