@@ -3,6 +3,7 @@ import { type Checked, type Config, config } from "../../releases/catalogue/type
 import { renderPolicies } from "./configuration";
 import { type ServiceDescription, wsgi } from "./description";
 import { authorityFile } from "./internal-tls";
+import type { Network } from "./neutron/network";
 import { environment } from "./program";
 import { portsOf } from "./service-url";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "./service";
@@ -14,6 +15,12 @@ export interface HorizonArgs<Given = {}> extends OpenStackServiceArgs<Checked<"h
   services: OpenStackService[];
   /** Names of Keystone's OpenID providers at which people may log in. Default: none. */
   identityProviders?: string[];
+  /** Whether cinder-backup runs. Default: false. */
+  volumeBackups?: boolean;
+  /** Whether instances have a noVNC console. Default: true. */
+  consoles?: boolean;
+  /** Neutron's network types and physical networks. Default: the form offers every type. */
+  network?: Pick<Network, "tunnel" | "providerNetworks">;
 }
 
 /** Horizon: the dashboard. https://docs.openstack.org/horizon/latest/ */
@@ -46,6 +53,19 @@ const webLogin = (providers: string[], { publicUrl }: Pick<IdentityService, "pub
   WEBSSO_IDP_MAPPING: Object.fromEntries(providers.map((name) => [name, [name, "openid"]])),
 });
 
+/** Choices of the administrator's Create Network form. The first type is preselected. */
+function networkChoices({ tunnel, providerNetworks }: NonNullable<HorizonArgs["network"]>) {
+  const networks = Object.values(providerNetworks);
+  return {
+    supported_provider_types: [
+      tunnel,
+      ...(networks.some(({ flat = true }) => flat) ? ["flat"] : []),
+      ...(networks.some(({ vlans }) => vlans) ? ["vlan"] : []),
+    ],
+    physical_networks: Object.keys(providerNetworks),
+  };
+}
+
 export function horizon({
   namespace,
   publicUrl,
@@ -53,8 +73,14 @@ export function horizon({
   keystone,
   services,
   identityProviders = [],
+  volumeBackups = false,
+  consoles = true,
+  network,
   internalTls,
-}: Pick<HorizonArgs, "namespace" | "publicUrl" | "identityProviders"> & {
+}: Pick<
+  HorizonArgs,
+  "namespace" | "publicUrl" | "identityProviders" | "volumeBackups" | "consoles" | "network"
+> & {
   internalTls?: object;
   cache: { servers: string[] };
   keystone: Pick<IdentityService, "internalUrl" | "publicUrl">;
@@ -138,7 +164,10 @@ export function horizon({
           // People may be in any domain. Who names none is in the default one.
           OPENSTACK_KEYSTONE_MULTIDOMAIN_SUPPORT: true,
           AUTHENTICATION_URLS: ["horizon_login", "openstack_auth.urls"],
-          CONSOLE_TYPE: "VNC",
+          // An empty string hides the console tab and its links.
+          CONSOLE_TYPE: consoles ? "VNC" : "",
+          OPENSTACK_CINDER_FEATURES: { enable_backup: volumeBackups },
+          ...(network ? { OPENSTACK_NEUTRON_NETWORK: networkChoices(network) } : {}),
           STATIC_ROOT: files,
           // Django's own loggers would write to nobody but administrators, by mail.
           LOGGING: {

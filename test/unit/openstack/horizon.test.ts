@@ -114,3 +114,29 @@ test("people may log in at a provider, through Keystone's public address, and do
   // What the browser says it comes from is no address for pods.
   assert.match(settings, /^WEBSSO_USE_HTTP_REFERER = False$/m);
 });
+
+function settingsWith(args: Partial<Parameters<typeof horizon>[0]>): string {
+  const { namespace, publicUrl, cache, keystone } = around();
+  const description = horizon({ namespace, publicUrl, cache, keystone: keystone!, services: [], ...args });
+  const { files } = serviceValues(description, around({ database: undefined, queue: undefined }));
+  return files["local_settings.py"]!.replaceAll(/\s/g, "");
+}
+
+test("volume backups and consoles are offered only where they exist", () => {
+  assert.match(settingsWith({ volumeBackups: true }), /OPENSTACK_CINDER_FEATURES=\{"enable_backup":True/);
+  assert.match(settingsWith({}), /OPENSTACK_CINDER_FEATURES=\{"enable_backup":False/);
+  assert.match(settingsWith({}), /CONSOLE_TYPE="VNC"/);
+  assert.match(settingsWith({ consoles: false }), /CONSOLE_TYPE=""/);
+});
+
+test("administrators choose among the network types and physical networks that Neutron has", () => {
+  const providerNetworks = { racks: { bridge: "br-racks", flat: false, vlans: "100:200" } };
+  assert.match(
+    settingsWith({ network: { tunnel: "vxlan", providerNetworks } }),
+    /"supported_provider_types":\["vxlan","vlan",\],"physical_networks":\["racks",\]/,
+  );
+  assert.match(
+    settingsWith({ network: { tunnel: "geneve", providerNetworks: { physnet1: { bridge: "br-ex" } } } }),
+    /"supported_provider_types":\["geneve","flat",\]/,
+  );
+});
