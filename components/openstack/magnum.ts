@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../releases/catalogue/types";
 import { environmentName } from "./configuration";
 import { consumer, type ServiceDescription, wsgi } from "./description";
+import { type GatewayCa, gatewayCaFile } from "./gateway-ca";
 import { environment, pythonCommand } from "./program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "./service";
 
@@ -13,6 +14,10 @@ export interface MagnumArgs<Given = object> extends OpenStackServiceArgs<Checked
    * of Fedora CoreOS only.
    */
   managementCluster?: string;
+  /** CA that new clusters trust for the public endpoints. Default: the public CAs. */
+  gatewayCa?: GatewayCa;
+  /** Octavia provider of new clusters whose labels name none. Default: Magnum's, which is amphora. */
+  octaviaProvider?: "amphora" | "ovn";
 }
 
 /** Magnum: clusters of Kubernetes. https://docs.openstack.org/magnum/latest/ */
@@ -32,11 +37,14 @@ export function magnum({
   region,
   keystone,
   managementCluster,
+  gatewayCa,
+  octaviaProvider,
   workers = 1,
-}: Pick<MagnumArgs, "region" | "managementCluster" | "workers"> & {
+}: Pick<MagnumArgs, "region" | "managementCluster" | "gatewayCa" | "octaviaProvider" | "workers"> & {
   keystone: Pick<IdentityService, "internalUrl">;
 }) {
   const internal = { region_name: region, endpoint_type: "internalURL" };
+  const ca = gatewayCa && gatewayCaFile("magnum", gatewayCa);
   const trustee = {
     name: environmentName("trust", "trustee_domain_admin_password"),
     ...{ secret: "magnum-domain-admin", key: "password" },
@@ -49,7 +57,7 @@ export function magnum({
     clients: ["keystone_auth"],
     workloads: {
       api: wsgi("magnum.api.app:build_wsgi_app", { port: 9511, health: "/healthcheck", env: [trustee] }),
-      conductor: consumer(pythonCommand("internal_keystone.py", "magnum.cmd.conductor"), {
+      conductor: consumer(pythonCommand("magnum_conductor.py"), {
         env: [
           trustee,
           // Helm writes down here what it knows of charts.
@@ -57,16 +65,22 @@ export function magnum({
           ...(managementCluster
             ? [{ name: "KUBECONFIG", value: `${kubeconfig.folder}/${kubeconfig.file}` }]
             : []),
+          ...(octaviaProvider ? [{ name: "OCTAVIA_PROVIDER", value: octaviaProvider }] : []),
+          ...(ca ? [{ name: "OPTIONAL_CA_FILE", value: ca.path }] : []),
         ],
-        ...(managementCluster
-          ? { volumes: { "management-cluster": { path: kubeconfig.folder, secret: managementCluster } } }
-          : {}),
+        volumes: {
+          ...(managementCluster
+            ? { "management-cluster": { path: kubeconfig.folder, secret: managementCluster } }
+            : {}),
+          ...ca?.volumes,
+        },
       }),
     },
     identity: {
       users: { [domainAdmin]: { secret: "domain-admin", roles: ["admin"], at: { domain } } },
     },
     secrets: { "domain-admin": "password" },
+    texts: ca?.texts,
     migrations: { "db-sync": [`${environment}/bin/magnum-db-manage`, "upgrade"] },
     calls: ["heat", "cinder", "glance", "barbican", "neutron", "nova", "octavia"],
     // Clusters, the one that makes them included, and charts.
@@ -75,6 +89,7 @@ export function magnum({
       "magnum.conf": {
         api: { api_paste_config: `${environment}/etc/magnum/api-paste.ini` },
         conductor: { workers },
+        ...(ca ? { drivers: { openstack_ca_file: ca.path } } : {}),
         // Where it logs in as well.
         keystone_authtoken: { www_authenticate_uri: `${keystone.internalUrl}/v3` },
         certificates: { cert_manager_type: "barbican" },
