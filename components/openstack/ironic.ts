@@ -2,9 +2,10 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../releases/catalogue/types";
 import { environmentName } from "./configuration";
 import { consumer, type ServiceDescription, wsgi } from "./description";
+import { type GatewayCa, gatewayCaFile } from "./gateway-ca";
 import { networkBoot } from "./ironic/network-boot";
 import type { AgentImages, MachineNetwork } from "./ironic/settings";
-import { environment, importable } from "./program";
+import { environment, importable, PROGRAMS, python } from "./program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "./service";
 import { greenPool } from "./shared-config";
 
@@ -15,6 +16,8 @@ export interface IronicArgs<Given = object> extends OpenStackServiceArgs<Checked
   agent?: AgentImages;
   /** Where Neutron gives machines their addresses, and they start by PXE. Default: they start from virtual media only. */
   network?: MachineNetwork;
+  /** CA that an agent booted from virtual media trusts for the public API. Default: those in its ramdisk. */
+  gatewayCa?: GatewayCa;
 }
 
 /** Ironic: whole machines, by their management controllers. https://docs.openstack.org/ironic/latest/ */
@@ -48,7 +51,13 @@ export function ironic({
   publicUrl,
   agent,
   network,
-}: Pick<IronicArgs, "region" | "publicUrl" | "agent" | "network">) {
+  gatewayCa,
+  config: given,
+}: Pick<IronicArgs, "region" | "publicUrl" | "agent" | "network" | "gatewayCa" | "config">) {
+  // The script sets the option in the environment, which would override the operator's own value.
+  const hasOwnCa = given?.["ironic.conf"]?.agent?.api_ca_file !== undefined;
+  const ca = gatewayCa && !hasOwnCa ? gatewayCaFile("ironic", gatewayCa) : undefined;
+  const withCa = ca ? ["sh", `${PROGRAMS}/ironic-agent-ca.sh`, ca.path, `${state}/agent-ca.crt`, python] : [];
   const pxe = network && networkBoot(network, region);
   const internal = { region_name: region, valid_interfaces: ["internal"] };
   return {
@@ -60,11 +69,12 @@ export function ironic({
     workloads: {
       api: wsgi("ironic_api:application=", { port: 6385, health: "/", ...importable("ironic_api.py") }),
       // Each has its share of the machines, which reach it at the address of its node.
-      conductor: consumer([`${environment}/bin/ironic-conductor`], {
+      conductor: consumer([...withCa, `${environment}/bin/ironic-conductor`], {
         host: { network: true },
         nodes: { onePerNode: true },
         beside: { files: fileServer },
         sidecars: pxe?.sidecars,
+        volumes: ca?.volumes,
         env: [
           ...greenPool("database"),
           ...(pxe?.env ?? []),
@@ -78,7 +88,7 @@ export function ironic({
     checksUpgrades: true,
     migrations: { "db-sync": [`${environment}/bin/ironic-dbsync`, "upgrade"] },
     jobs: pxe?.jobs,
-    texts: pxe?.texts,
+    texts: { ...pxe?.texts, ...ca?.texts },
     secrets: pxe?.secrets,
     afterwards: {
       "online-migrations": { command: [`${environment}/bin/ironic-dbsync`, "online_data_migrations"] },

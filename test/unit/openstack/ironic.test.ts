@@ -36,3 +36,20 @@ test("With Ironic, Nova has one program more, and the others stay as they are", 
   assert.equal(beside.files["nova.conf"], without.files["nova.conf"]);
   assert.match(beside.files["nova-ironic.conf"]!, /compute_driver = ironic\.IronicDriver/);
 });
+
+test("The conductor gets the gateway's CA for the agent, unless the operator sets api_ca_file", () => {
+  const args = { region: "RegionOne", publicUrl, gatewayCa: { secret: "tls" } };
+  const { conductor } = serviceValues(ironic(args), surroundings).workloads;
+  assert.deepEqual(conductor!.command.slice(1, 3), [
+    "/programs/ironic-agent-ca.sh",
+    "/etc/gateway-ca/ca.crt",
+  ]);
+  assert.deepEqual(conductor!.volumes!["gateway-ca"], {
+    path: "/etc/gateway-ca",
+    secret: "tls",
+    keys: ["ca.crt"],
+  });
+  const config = { "ironic.conf": { agent: { api_ca_file: "/etc/own.crt" } } };
+  const own = serviceValues(ironic({ ...args, config }), surroundings).workloads.conductor!;
+  assert.deepEqual(own.command, ["/var/lib/openstack/bin/ironic-conductor"]);
+});
