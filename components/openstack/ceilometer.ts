@@ -70,7 +70,7 @@ export function ceilometer({
     workloads: {
       // Takes what services tell, and what the other agents have measured.
       notification: {
-        ...consumer(pythonCommand("internal_keystone.py", "ceilometer.cmd.agent_notification"), accounts),
+        ...consumer(pythonCommand("ceilometer_notification.py"), accounts),
         ...{ kind: "Deployment", scales: true },
       },
       // Two would measure everything twice, without a store that says who there is.

@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../releases/catalogue/types";
 import { UserError } from "../error";
 import { granularities } from "./ceilometer/definitions";
-import { metricsFile, type Prices } from "./cloudkitty/prices";
+import { metricsFile, namesVolumeTypeIds, type Prices } from "./cloudkitty/prices";
 import { renderYaml } from "./configuration";
 import { consumer, type ServiceDescription, wsgi } from "./description";
 import { environment, pythonCommand } from "./program";
@@ -112,7 +112,7 @@ export function cloudkitty(args: CloudkittySurroundings) {
       [metrics]: renderYaml(metricsFile(periodOf(given))),
       ...(prices ? { [pricesFile]: JSON.stringify(prices) } : {}),
     },
-    calls: ["gnocchi"],
+    calls: namesVolumeTypeIds(prices) ? ["gnocchi", "cinder"] : ["gnocchi"],
     config: config("cloudkitty", {
       [file]: {
         // In the service's own database. The other kind of storage wants a database server that is no relational one.

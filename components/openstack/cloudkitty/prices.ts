@@ -12,6 +12,13 @@ export const prices = z.record(
 );
 export type Prices = z.output<typeof prices>;
 
+/** Whether a price names a volume type by its ID, which programs/rating_prices.py looks up in Cinder. */
+export function namesVolumeTypeIds(given: Prices = {}): boolean {
+  const price = given["volume.size"];
+  const types = typeof price === "object" ? Object.keys(price.volume_type ?? {}) : [];
+  return types.some((type) => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(type));
+}
+
 /** What Cloudkitty asks Gnocchi for, in steps of so many seconds. */
 export const metricsFile = (period: number) => {
   const metric = (type: string, unit: string, metadata: string[], more: object = {}) => ({

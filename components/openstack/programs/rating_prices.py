@@ -4,12 +4,15 @@ Usage: rating_prices.py CONFIGURATION REGION PRICES    (a file: metric -> cost, 
 """
 
 import json
+import re
 import sys
 
 import own_user
 from keystoneauth1.adapter import Adapter
+from keystoneauth1.exceptions import EndpointNotFound, NotFound
 
 HASHMAP = "/v1/rating/module_config/hashmap"
+UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
 
 def ensure(rating: Adapter, kind: str, name: str, **parent: str) -> str:
@@ -34,6 +37,17 @@ def set_cost(rating: Adapter, cost: float, value: str = "", **parent: str) -> No
     rating.post(f"{HASHMAP}/mappings", json={key: text for key, text in wanted.items() if text != ""})
 
 
+def with_type_names(costs: dict[str, float], cinder: Adapter) -> dict[str, float]:
+    """Gnocchi has the names of volume types, so a price for an ID is set for the name too, unless that has its own."""
+    named = {}
+    for type_id in filter(UUID.fullmatch, costs):
+        try:
+            named[cinder.get(f"/types/{type_id}").json()["volume_type"]["name"]] = costs[type_id]
+        except (EndpointNotFound, NotFound):
+            print(f"Cinder has no volume type with the ID {type_id}", flush=True)
+    return {**named, **costs}
+
+
 def main(configuration: str, region: str, file: str) -> None:
     with open(file) as opened:
         prices = json.load(opened)
@@ -48,6 +62,8 @@ def main(configuration: str, region: str, file: str) -> None:
             continue
         for attribute, costs in price.items():
             field = ensure(rating, "field", attribute, service_id=service)
+            if (metric, attribute) == ("volume.size", "volume_type"):
+                costs = with_type_names(costs, own_user.api(configuration, region, "volumev3"))
             for value, cost in costs.items():
                 set_cost(rating, cost, value, field_id=field)
     print(f"prices of {', '.join(prices)}", flush=True)

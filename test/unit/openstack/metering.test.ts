@@ -75,3 +75,12 @@ test("Prices are told once the API runs, and change no other pod", () => {
   assert.deepEqual(with5.workloads, rating().workloads);
   assert.equal(rating().jobs!.prices, undefined);
 });
+
+test("Cloudkitty may call Cinder only when a price names a volume type by its ID", () => {
+  const callsCinder = (type: string) =>
+    rating({ prices: { "volume.size": { volume_type: { [type]: 1 } } } }).egress!.some(
+      ({ port }) => port === 8776,
+    );
+  assert.equal(callsCinder("0b1c2d3e-0000-4000-8000-123456789abc"), true);
+  assert.equal(callsCinder("ssd"), false);
+});
