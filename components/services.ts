@@ -38,6 +38,7 @@ import type { Claim } from "./openstack/description";
 import { cephKeys, fileBackends } from "./openstack/cinder/backends";
 import type { LdapDomains } from "./openstack/keystone/ldap-domains";
 import type { Exposure } from "./openstack/surroundings";
+import { gatewayCaOf, hasVolumeBackups, octaviaProviderOf, volumeBackupOf } from "./service-facts";
 
 /** What the services are made from, and what they stand on. */
 export interface Ground {
@@ -102,7 +103,7 @@ const create: { [Service in ServiceName]: (ground: Ground, made: Services) => Se
   barbican: (ground, made) =>
     new Barbican("barbican", withKeystone("barbican", ground, made), inNamespace(ground)),
   cinder: (ground, made) => {
-    const { backup = ground.footprint.backup } = ground.settings.cinder;
+    const backup = volumeBackupOf(ground.settings, ground.footprint);
     const args = { backends: volumeBackends(ground), backup };
     return new Cinder("cinder", { ...withKeystone("cinder", ground, made), ...args }, inNamespace(ground));
   },
@@ -166,16 +167,24 @@ const create: { [Service in ServiceName]: (ground: Ground, made: Services) => Se
   },
   magnum: (ground, made) => {
     const { managementCluster } = ground.settings.magnum;
-    const args = { ...withKeystone("magnum", ground, made), managementCluster };
+    const args = {
+      ...withKeystone("magnum", ground, made),
+      managementCluster,
+      gatewayCa: gatewayCaOf(ground.settings),
+      octaviaProvider: octaviaProviderOf(ground.settings),
+    };
     return new Magnum("magnum", args, inNamespace(ground));
   },
   ironic: (ground, made) => {
     const { agent, network } = ground.settings.ironic;
-    return new Ironic(
-      "ironic",
-      { ...withKeystone("ironic", ground, made), agent, network, uses: network && [made.neutron!] },
-      inNamespace(ground),
-    );
+    const args = {
+      ...withKeystone("ironic", ground, made),
+      agent,
+      network,
+      gatewayCa: gatewayCaOf(ground.settings),
+      uses: network && [made.neutron!],
+    };
+    return new Ironic("ironic", args, inNamespace(ground));
   },
   gnocchi: (ground, made) => {
     const { store, storage } = ground.settings.gnocchi;
@@ -209,6 +218,9 @@ const create: { [Service in ServiceName]: (ground: Ground, made: Services) => Se
       ...withKeystone("horizon", ground, made),
       services: inCatalog(made),
       identityProviders: Object.keys(identityProviders),
+      volumeBackups: hasVolumeBackups(ground.settings, ground.footprint),
+      consoles: ground.settings.nova.console !== "none",
+      network: made.neutron && networkOf(ground),
     };
     return new Horizon("horizon", args, inNamespace(ground));
   },
