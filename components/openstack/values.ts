@@ -28,6 +28,7 @@ const volume = z
     executable: z.literal(true).optional().describe("Whether the files are programs."),
     secret: z.string().optional().describe("A Secret, one file per key."),
     keys: z.array(z.string()).min(1).optional().describe("The only keys of the Secret to mount."),
+    optional: z.literal(true).optional().describe("Whether pods start without the Secret or its keys."),
     claim: name.optional().describe("Name in `claims`."),
     of: name.optional().describe("Another service whose claim it is."),
     perPod: z

@@ -189,6 +189,9 @@ projected:
 {{- else if .secret -}}
 secret:
   secretName: {{ .secret }}
+  {{- if .optional }}
+  optional: true
+  {{- end }}
   {{- with .keys }}
   items:
     {{- range . }}
