@@ -17,6 +17,9 @@ config:
   genestack:clusterDomain:
     description: DNS domain of the Kubernetes cluster (the kubelet's clusterDomain).
     default: cluster.local
+  genestack:moveToCluster:
+    description: UID of the namespace kube-system in another cluster that the cloud may move to; any other cluster is refused.
+    default: ""
   genestack:nodes:
     description: "Placement: controlPlane, compute and network, each with labels (a node selector) and tolerations (as in a pod)."
     default: {}
@@ -88,7 +91,7 @@ config:
     description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches."
     default: {}
   genestack:neutron:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches; datapath, tunnel, providerNetworks, nodes, gateways; ovn.servers, ovn.storage.size, ovn.patches."
+    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches; datapath, tunnel, tunnelNetwork, mtu, providerNetworks, nodes, gateways; ovn.servers, ovn.storage.size, ovn.patches."
     default: {}
   genestack:cinder:
     description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, backends, backup, patches."
@@ -96,7 +99,8 @@ config:
   genestack:nova:
     description: >-
       release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches; compute.driver (libvirt or fake),
-      compute.virtType, compute.nodes, compute.image; computeGroups.<name>.label and .config; console (novnc or none).
+      compute.virtType, compute.nodes, compute.image; computeGroups.<name>.label and .config; console (novnc or none);
+      migrationNetwork.
     default: {}
   genestack:heat:
     description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, webServers, patches."

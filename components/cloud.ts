@@ -1,7 +1,7 @@
-import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { images } from "../releases/images";
 import { type Footprint, footprintOf } from "../settings/footprints";
+import { checkNodeLabels } from "../settings/node-labels";
 import type { Settings } from "../settings/schema";
 import { checkTogether } from "../settings/together";
 import { allRendered, awaitRollouts, registerObject } from "./chart";
@@ -15,12 +15,17 @@ import {
   refuseImpossibleChanges,
 } from "./infrastructure";
 import { createBackups } from "./backups";
+import { bindCluster, checkMoved, type Target } from "./cluster/bind";
+import { cloudType } from "./cluster/deployed";
+import { guardDestroy } from "./cluster/destroy-guard";
+import { awaitDependencies } from "./cluster/dependencies";
 import { type Controllers, createControllers } from "./controllers";
 import { createGateway } from "./gateway";
 import { pullImages, pullSecret, pullSecretName } from "./image-pull-secret";
 import { createMonitoring } from "./monitoring/create";
 import { monitoringNamespace, type NamespaceName, namespaceObject } from "./namespace";
 import { checkServices } from "./openstack";
+import { placePods } from "./place-pods";
 import { fixedVolumes, preflight } from "./preflight";
 import { warnOfBrokenRules } from "./production-rules";
 import { hasLog } from "./openstack/backups/target";
@@ -33,7 +38,7 @@ export interface CloudArgs {
   footprint?: Footprint;
 }
 
-/** Of database, queue, cache, the operators and OVN. */
+/** Of database, queue, cache, the operators, OVN and node agents. */
 const priorityClassName = "openstack-infrastructure";
 
 /** An OpenStack cloud on Kubernetes. */
@@ -48,49 +53,43 @@ export class Cloud extends pulumi.ComponentResource {
   /** What the domain's names are to lead to in the DNS; none without a gateway of this stack. */
   readonly gatewayAddresses: pulumi.Output<string[]>;
 
-  constructor(name: string, args: CloudArgs, opts?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, args: CloudArgs, opts: pulumi.ComponentResourceOptions = {}) {
     const { settings, footprint = footprintOf(settings) } = args;
     checkTogether(settings, footprint);
-    const provider = new kubernetes.Provider("cluster", {
-      enableServerSideApply: true,
-      // Otherwise a changed line deletes the object for a moment, under the pods that mount it.
-      enableConfigMapMutable: true,
-      enableSecretMutable: true,
-      // What outlives the stack is taken up again by the next one, and what a killed update has made by the one after it.
-      upsertExistingObjects: true,
-    });
+    checkNodeLabels(settings);
+    const { provider, target } = bindCluster(name, settings.moveToCluster, opts);
+    const inspected = Promise.all([target, awaitDependencies(name, opts)]).then(([{ flags }, isPrepared]) =>
+      preflight({ settings, footprint }, flags, isPrepared),
+    );
     // The charts are asked for below, in this constructor. The cloud's resources wait for all of them, so that a chart
     // or patch that is wrong, services that do not fit together, or a cluster that lacks something stop the program before
     // anything is applied.
     let check = () => {};
-    const checked = Promise.resolve().then(() =>
-      Promise.all([preflight({ settings, footprint }), allRendered(check)]),
-    );
+    const checked = Promise.resolve().then(() => Promise.all([inspected, allRendered(check)]));
     const rendered = checked.then((): pulumi.Resource[] => []);
     const volumesWithoutGrowth = async () => {
       const [cluster] = await checked;
       return cluster ? fixedVolumes(cluster) : {};
     };
     super(
-      "genestack:index:Cloud",
+      cloudType,
       name,
       {},
       {
-        ...opts,
-        providers: [provider],
-        dependsOn: rendered,
+        ...pulumi.mergeOptions(opts, { providers: [provider], dependsOn: rendered }),
         transformations: [
-          ...(opts?.transformations ?? []),
+          ...(opts.transformations ?? []),
           refuseImpossibleChanges(volumesWithoutGrowth),
-          awaitRollouts(),
+          awaitRollouts(async () => (await target).flags ?? []),
           pullImages(settings),
+          placePods(settings, priorityClassName),
           ...(settings.footprint === "base" ? [warnOfBrokenRules] : []),
         ],
       },
     );
     const chosen = { settings, footprint };
     const image = images(settings.imageRegistry);
-    const openstack = this.createNamespace("openstack", settings);
+    const openstack = this.createNamespace("openstack", settings, target);
     const priority = this.createPriority();
     const on = (...needed: (pulumi.Resource | undefined)[]) => ({
       parent: this,
@@ -176,7 +175,9 @@ export class Cloud extends pulumi.ComponentResource {
       if (publicUrl) this.endpoints[name] = name === "keystone" ? `${publicUrl}/v3` : publicUrl;
       this.components[name] = { release, image };
     }
-    this.registerOutputs({ endpoints: this.endpoints, components: this.components });
+    const binding = target.then(({ binding }) => binding);
+    void binding.then(({ cluster }) => cluster && guardDestroy(cluster, this, openstack));
+    this.registerOutputs({ endpoints: this.endpoints, components: this.components, binding });
   }
 
   private createOperators(
@@ -194,6 +195,7 @@ export class Cloud extends pulumi.ComponentResource {
         {
           ...common,
           image: image.mariadbOperator,
+          clusterDomain: settings.clusterDomain,
           replicas: mariadb.replicas ?? footprint.operators,
           patches: mariadb.patches,
         },
@@ -214,7 +216,7 @@ export class Cloud extends pulumi.ComponentResource {
 
   /** What vouches for the services to each other, where they speak TLS. */
   private createInternalAuthority(
-    { internalTls }: Settings,
+    { internalTls, clusterDomain }: Settings,
     { certManager }: Controllers,
   ): InternalAuthority | undefined {
     if (internalTls === false) return undefined;
@@ -223,6 +225,7 @@ export class Cloud extends pulumi.ComponentResource {
       {
         ...(internalTls === true ? {} : internalTls),
         ...{ namespace: "operators", clients: ["openstack", "operators"] },
+        clusterDomain,
       },
       { parent: this, dependsOn: certManager },
     );
@@ -249,9 +252,14 @@ export class Cloud extends pulumi.ComponentResource {
    * With the namespace of the cloud its databases, images and keys go. What is in it waits for the log-in to the registry of
    * images as well, where there is one.
    */
-  private createNamespace(name: NamespaceName, settings: Settings): pulumi.Resource {
+  private createNamespace(
+    name: NamespaceName,
+    settings: Settings,
+    target?: Promise<Target>,
+  ): pulumi.Resource {
     const options = { parent: this, retainOnDelete: settings.retainData };
     const namespace = registerObject(name, namespaceObject(name), options);
+    if (target) pulumi.all([namespace.metadata, target]).apply(([{ uid }, found]) => checkMoved(uid, found));
     const secret = pullSecret(name, settings);
     return secret
       ? registerObject(`${name}-${pullSecretName}`, secret, { parent: this, dependsOn: namespace })

@@ -1,26 +1,15 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../settings/schema";
 import type { JsonObject, KubeObject } from "./chart";
-import { groupOf, podSpec } from "./chart/object";
+import { groupOf } from "./chart/object";
+import { changed, mariadbGroup, pathOfPods } from "./pod-fields";
 
 /** Name of the Secret, in every namespace of the cloud. */
 export const pullSecretName = "image-registry";
 
-const mariadbGroup = "k8s.mariadb.com";
-
 /** What pods that others make are to pull images with: the Secret's name, where the registry asks for a log-in. */
 export const pullSecretFor = ({ imageRegistryLogin }: Settings): string | undefined =>
   imageRegistryLogin.username === undefined ? undefined : pullSecretName;
-
-/** Custom resources from which an operator makes pods, by `group/kind`. They name their Secrets as pods do. */
-const makePods = new Set([
-  ...["Backup", "ExternalMariaDB", "MariaDB", "MaxScale", "PhysicalBackup", "Restore", "SqlJob"].map(
-    (kind) => `${mariadbGroup}/${kind}`,
-  ),
-  "monitoring.coreos.com/Alertmanager",
-  "monitoring.coreos.com/Prometheus",
-  "rabbitmq.com/RabbitmqCluster",
-]);
 
 /** The log-in to the registry of all images, as nodes read it; undefined where it asks for none. */
 export function pullSecret(namespace: string, settings: Settings): KubeObject | undefined {
@@ -63,25 +52,6 @@ export const pullImages =
       opts: { ...opts, ignoreChanges: [...(opts.ignoreChanges ?? []), ...fixed] },
     };
   };
-
-/** Where an object says what its pods are like. */
-function pathOfPods(object: KubeObject): string[] | undefined {
-  if (makePods.has(`${groupOf(object)}/${object.kind}`)) return ["spec"];
-  if (podSpec(object) === undefined) return undefined;
-  if (object.kind === "Pod") return ["spec"];
-  const template = ["spec", "template", "spec"];
-  return object.kind === "CronJob" ? ["spec", "jobTemplate", ...template] : template;
-}
-
-/** A copy in which one part is another; the others may hold Outputs, and are shared. */
-function changed(
-  value: JsonObject,
-  [key, ...path]: string[],
-  change: (part: JsonObject) => JsonObject,
-): JsonObject {
-  const part = value[key!] as JsonObject;
-  return { ...value, [key!]: path.length > 0 ? changed(part, path, change) : change(part) };
-}
 
 /** Beside those that a patch has named. */
 function addSecret(spec: JsonObject): JsonObject {

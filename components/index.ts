@@ -5,6 +5,7 @@ export { cloudSettings } from "../settings/read";
 export type { SettingsInput } from "../settings/schema";
 export { HelmChart, type HelmChartArgs, type Patch } from "./chart";
 export { Cloud, type CloudArgs } from "./cloud";
+export { providerArgs } from "./cluster/connection";
 export * from "./infrastructure";
 export * from "./monitoring";
 export * from "./openstack";

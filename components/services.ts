@@ -5,6 +5,7 @@ import { images } from "../releases/images";
 import { addresses } from "../settings/addresses";
 import { computeOf, type Footprint } from "../settings/footprints";
 import { amphoraImageOf, imageOf, libvirtImageOf, monitorsImageOf, releaseOf } from "../settings/images";
+import { networkNodes } from "../settings/node-labels";
 import { type ServiceName, serviceNames, type Settings } from "../settings/schema";
 import type { WayIn } from "./gateway";
 import type { Cache, Database, GatewayReference, InternalAuthority, Queue } from "./infrastructure";
@@ -115,7 +116,8 @@ const create: { [Service in ServiceName]: (ground: Ground, made: Services) => Se
   },
   nova: (ground, made) => {
     const { settings, footprint } = ground;
-    const { computeGroups, console, compute = footprint.compute } = settings.nova;
+    const { computeGroups, console, migrationNetwork } = settings.nova;
+    const compute = computeOf(settings, footprint);
     const backends = settings.services.includes("cinder") ? volumeBackends(ground) : {};
     const args = {
       ...{ computeGroups, console, neutron: made.neutron! },
@@ -124,6 +126,9 @@ const create: { [Service in ServiceName]: (ground: Ground, made: Services) => Se
       compute: {
         ...{ cephKeys: cephKeys(backends), fileBackends: fileBackends(backends) },
         reservedMemory: footprint.reservedMemory,
+        iscsi: Object.values(backends).some(({ type }) => type === "lvm" || type === "driver"),
+        clusterDomain: settings.clusterDomain,
+        migrationNetwork,
         ...{ ...compute, image: libvirtImageOf(settings) },
       },
     };
@@ -290,8 +295,16 @@ const volumeBackends = ({ settings, footprint }: Ground) => settings.cinder.back
 
 /** What is given, over the footprint's. */
 function networkOf({ settings, footprint }: Ground): Footprint["network"] {
-  const { datapath, tunnel, providerNetworks, nodes, gateways } = settings.neutron;
-  const given = { datapath, tunnel, providerNetworks, nodes, gateways };
+  const { datapath, tunnel, tunnelNetwork, mtu, providerNetworks, gateways } = settings.neutron;
+  const given = {
+    datapath,
+    tunnel,
+    tunnelNetwork,
+    mtu,
+    providerNetworks,
+    gateways,
+    ...networkNodes(settings, footprint),
+  };
   const set = Object.entries(given).filter(([, value]) => value !== undefined);
   return { ...footprint.network, ...Object.fromEntries(set) };
 }

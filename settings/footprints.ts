@@ -86,8 +86,14 @@ const aio: Footprint = {
 export const footprints = { base, aio };
 
 /** What runs servers on the nodes, as the settings say it or the footprint that they name. */
-export const computeOf = ({ nova, footprint }: Settings): Footprint["compute"] =>
-  nova.compute ?? footprints[footprint].compute;
+export function computeOf(
+  settings: Settings,
+  footprint = footprints[settings.footprint],
+): Footprint["compute"] {
+  const compute = settings.nova.compute ?? footprint.compute;
+  const { labels } = settings.nodes.compute;
+  return labels ? { ...compute, nodes: labels } : compute;
+}
 
 /** The footprint that settings name, with what they say of all containers. */
 export const footprintOf = ({ footprint, containers }: Settings): Footprint => ({

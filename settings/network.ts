@@ -5,6 +5,13 @@ import { interfaceName } from "../components/openstack/neutron/network";
 
 const device = z.string().regex(interfaceName, "a name of at most 15 letters, digits, dots and dashes");
 
+/** 1280 bytes are IPv6's minimum for an instance, and Geneve takes 58 more. */
+const mtu = z.int().min(1338, "at least 1338").max(9216, "at most 9216");
+
+export const nodeNetwork = z.cidrv4(
+  "an IPv4 network in which every node has an address, such as 10.1.0.0/24",
+);
+
 const provider = z
   .strictObject({
     bridge: device.refine(
@@ -20,6 +27,7 @@ const provider = z
       }, "a range of VLANs within 1:4094, such as 100:200")
       .optional(),
     flat: z.boolean().optional(),
+    mtu: mtu.optional(),
     address: z.cidrv4("an address with the length of its network, such as 172.24.4.1/24").optional(),
   })
   .refine(
@@ -44,6 +52,8 @@ const labels = z.record(z.string().min(1), z.string());
 export const network = {
   datapath: z.enum(["system", "userspace"]).optional(),
   tunnel: z.enum(["geneve", "vxlan"]).optional(),
+  tunnelNetwork: nodeNetwork.optional(),
+  mtu: mtu.optional(),
   providerNetworks: providerNetworks.optional(),
   nodes: labels.optional(),
   gateways: labels

@@ -53,3 +53,12 @@ export function controlPlanePlacement({ nodes }: Pick<Settings, "nodes">): PodPl
     ...(tolerations.length > 0 ? { tolerations } : {}),
   };
 }
+
+export const roles = ["controlPlane", "compute", "network"] as const;
+export type Role = (typeof roles)[number];
+
+/** The tolerations of these roles, each once. */
+export function tolerationsOf({ nodes }: Pick<Settings, "nodes">, some: readonly Role[]): Toleration[] {
+  const all = some.flatMap((role) => nodes[role].tolerations);
+  return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
+}

@@ -18,7 +18,7 @@ import { isPolicyFile } from "../releases/catalogue/policies";
 import { processors, size } from "../components/quantities";
 import { backup, restore } from "./backup";
 import { gateway, internalTls } from "./gateway";
-import { network } from "./network";
+import { network, nodeNetwork } from "./network";
 import { nodeRoles } from "./placement";
 
 /** Services that can be deployed, in install order, with the services that each of them needs. */
@@ -170,6 +170,8 @@ const nova = service.extend({
     .record(z.string().regex(/^[a-z0-9]([a-z0-9-]{0,28}[a-z0-9])?$/, "a name such as pinned"), computeGroup)
     .optional(),
   console: z.enum(["novnc", "none"]).optional(),
+  /** Network that live migration uses. Default: that of the nodes' Kubernetes addresses. */
+  migrationNetwork: nodeNetwork.optional(),
 });
 
 const operator = z.strictObject({ replicas: z.int().min(1).optional(), patches });
@@ -192,6 +194,14 @@ export const schema = z.strictObject({
   clusterDomain: hostName
     .refine((name) => !isIPv4(name), "a DNS domain such as cluster.local")
     .default("cluster.local"),
+  /** UID of kube-system in a cluster that the cloud may move to. */
+  moveToCluster: z
+    .string()
+    .regex(
+      /^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})?$/,
+      "the UID of the new cluster's namespace kube-system",
+    )
+    .default(""),
   /** Labels and tolerations of control-plane, compute and network nodes. */
   nodes: nodeRoles,
   /** What leads to the services under their names. Default: something that is none of this stack's. */

@@ -56,6 +56,9 @@ const MINUTES: Record<string, number> = {
   "rabbitmq.com/RabbitmqCluster": 15,
 };
 
+/** A DaemonSet rolls 10% of its nodes at a time, so ten batches on any number of nodes; each may pull an image first. */
+const BATCH_MINUTES = 10 * 3;
+
 const key = (object: Awaited) => `${groupOf(object)}/${object.kind}`;
 
 /** The value of `pulumi.com/waitFor` for an object; undefined where the provider needs none. */
@@ -82,7 +85,7 @@ export function timeouts(object: Awaited): CustomTimeouts | undefined {
   const ending = minutesToEnd(object);
   return {
     create: `${minutes}m`,
-    update: `${minutes + ending}m`,
+    update: `${minutes + ending + (object.kind === "DaemonSet" ? BATCH_MINUTES : 0)}m`,
     ...(ending > 0 ? { delete: `${minutes + ending}m` } : {}),
   };
 }

@@ -18,6 +18,8 @@ export interface InternalAuthorityArgs {
   issuer?: string;
   /** Namespaces whose pods are to trust what it vouches for. */
   clients: string[];
+  /** DNS domain of the cluster. Default: cluster.local. */
+  clusterDomain?: string;
 }
 
 /** Vouches for the cloud's servers, by cert-manager: to each other, and to nobody outside. */
@@ -27,12 +29,14 @@ export class InternalAuthority extends pulumi.ComponentResource {
   /** What must be ready before a client can start. */
   readonly ready: pulumi.Resource[];
   private readonly issuer: string;
+  private readonly clusterDomain: string;
   private readonly issuerReady: pulumi.Resource[];
 
   constructor(name: string, args: InternalAuthorityArgs, opts?: pulumi.ComponentResourceOptions) {
     super("genestack:infrastructure:InternalAuthority", name, {}, opts);
     const { namespace, issuer, clients } = args;
     this.issuer = issuer ?? name;
+    this.clusterDomain = args.clusterDomain ?? "cluster.local";
     this.issuerReady =
       issuer === undefined ? [createAuthority(name, { kind: "ClusterIssuer", namespace }, this)] : [];
     this.trust = `${name}-client`;
@@ -54,7 +58,7 @@ export class InternalAuthority extends pulumi.ComponentResource {
    */
   certificate(secret: string, namespace: string, services: string[], validYears?: number): ServerCertificate {
     const dnsNames = services.flatMap((service) =>
-      ["svc", "svc.cluster.local"].map((end) => `${service}.${namespace}.${end}`),
+      ["svc", `svc.${this.clusterDomain}`].map((end) => `${service}.${namespace}.${end}`),
     );
     const whose = {
       dnsNames,

@@ -16,6 +16,8 @@ export interface MariadbOperatorArgs {
   image: string;
   /** Replicas of the operator, its webhook and its certificate controller. From 2 on, one leads. */
   replicas: number;
+  /** DNS domain of the cluster, in which the operator addresses MariaDB's pods. Default: cluster.local. */
+  clusterDomain?: string;
   /** PriorityClass of the pods. Default: the cluster's. */
   priorityClassName?: string;
   /** Values over those chosen here: the chart's values.yaml. */
@@ -53,7 +55,7 @@ export class MariadbOperator extends pulumi.ComponentResource {
 
 /** Values of the operator's chart. */
 export function operatorValues(
-  args: Pick<MariadbOperatorArgs, "image" | "replicas" | "priorityClassName">,
+  args: Pick<MariadbOperatorArgs, "image" | "replicas" | "priorityClassName" | "clusterDomain">,
 ): Values {
   const several = args.replicas > 1;
   const workload = (name: string, memoryLimit: string): Values => ({
@@ -79,6 +81,7 @@ export function operatorValues(
   });
   return {
     ...workload("mariadb-operator", "512Mi"),
+    ...(args.clusterDomain ? { clusterName: args.clusterDomain } : {}),
     extraArgs: setAccountsAgain,
     metrics: { enabled: false },
     webhook: workload("mariadb-operator-webhook", "256Mi"),

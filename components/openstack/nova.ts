@@ -151,8 +151,8 @@ export function nova(args: NovaSurroundings) {
       // cell0 and the cell of [database].
       "db-sync": manage("db", "sync"),
     },
-    ...(serversMove(compute)
-      ? { secrets: { [certificates]: "filled" }, jobs: { [certificates]: certificatesJob } }
+    ...(compute.driver === "libvirt" && serversMove(compute)
+      ? { secrets: { [certificates]: "filled" }, jobs: { [certificates]: certificatesJob(compute) } }
       : {}),
     afterwards: {
       "online-migrations": { command: manage("db", "online_data_migrations") },

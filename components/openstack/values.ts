@@ -133,6 +133,11 @@ const workload = pod.extend({
   nodes: z
     .strictObject({
       labels: labels.optional(),
+      anyOf: z
+        .array(labels)
+        .min(1)
+        .optional()
+        .describe("A node must also match one of these sets of labels."),
       without: z.array(labels).optional(),
       onePerNode: z.literal(true).optional().describe("No node has two of its pods."),
     })
@@ -210,7 +215,7 @@ const workload = pod.extend({
     .string()
     .regex(/^[1-9][0-9]*%?$/)
     .optional()
-    .describe("Of a DaemonSet: how many of its nodes may be updated at the same time; default 1."),
+    .describe("Of a DaemonSet: how many of its nodes may be updated at the same time; default 10%."),
   minReadySeconds: z
     .int()
     .min(1)

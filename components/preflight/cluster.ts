@@ -1,9 +1,9 @@
-import { execFile } from "node:child_process";
-import { promisify } from "node:util";
 import type { Settings } from "../../settings/schema";
 import type { KubeObject } from "../chart";
-import { UserError } from "../error";
+import { type Kubectl, kubectlWith, NoCluster } from "../cluster/kubectl";
 import { namespacesOf } from "../namespace";
+import { readClusterDomains } from "./domain";
+import { type NetworkPlugin, networkPluginOf } from "./network-plugin";
 import { type Migration, migrationsOf } from "./tables";
 
 /** What there is on a cluster before anything is applied to it. */
@@ -11,6 +11,12 @@ export interface Cluster {
   /** As `kubectl version` has it: 1.33. */
   version: { major: number; minor: number };
   nodes: KubeObject[];
+  /** DNS domains that the cluster serves, the kubelet's first; none where it does not tell. */
+  domains?: string[];
+  /** Its network plugin, if that runs Open vSwitch. */
+  networkPlugin?: NetworkPlugin;
+  /** PersistentVolumes; read only where the control plane has labels. */
+  volumes?: KubeObject[];
   storageClasses: KubeObject[];
   /** Volumes that the cloud has already. */
   claims: KubeObject[];
@@ -35,28 +41,30 @@ export interface Cluster {
   mayManage: boolean;
 }
 
-/** The cluster of KUBECONFIG is not there, or is none that we may use. */
-export class NoCluster extends UserError {}
-
-const execute = promisify(execFile);
-
 /**
  * Reads the current cluster with kubectl, which knows every way to log in to one; certificates and keys where the settings ask
  * for them.
  */
-export async function readCluster({
-  gateway,
-  backup,
-  monitoring,
-}: Pick<Settings, "gateway" | "backup" | "monitoring">): Promise<Cluster> {
-  // Without a kubeconfig kubectl would ask whoever listens on port 8080 of this machine.
-  if (!process.env.KUBERNETES_SERVICE_HOST) await kubectl("config", "current-context");
+export async function readCluster(
+  {
+    gateway,
+    backup,
+    monitoring,
+    nodes: roles,
+  }: Pick<Settings, "gateway" | "backup" | "monitoring" | "nodes">,
+  kubectl: Kubectl = kubectlWith(),
+): Promise<Cluster> {
   const [version, apis] = await Promise.all([
-    json("get", "--raw=/version") as Promise<{ major: string; minor: string }>,
-    json("get", "--raw=/apis").then(groupsIn),
+    json(kubectl, "get", "--raw=/version") as Promise<{ major: string; minor: string }>,
+    json(kubectl, "get", "--raw=/apis").then(groupsIn),
   ]);
+  const readNodes = items(kubectl, "nodes");
   const [
     nodes,
+    domains,
+    daemonSets,
+    kubeOvnControllers,
+    volumes,
     storageClasses,
     claims,
     images,
@@ -69,19 +77,32 @@ export async function readCluster({
     prometheusOperator,
     may,
   ] = await Promise.all([
-    items("nodes"),
-    items("storageclasses"),
-    items("persistentvolumeclaims", "--namespace=openstack"),
-    Promise.all(namespacesOf({ monitoring }).map(imagesIn)),
-    apis.includes("gateway.networking.k8s.io") ? items("gatewayclasses") : [],
-    apis.includes("cert-manager.io")
-      ? items("deployments", "--all-namespaces", `--selector=${certManager}`)
+    readNodes,
+    readClusterDomains(kubectl, readNodes),
+    items(kubectl, "daemonsets", "--all-namespaces"),
+    apis.includes("kubeovn.io")
+      ? items(
+          kubectl,
+          "deployments",
+          "--all-namespaces",
+          "--field-selector=metadata.name=kube-ovn-controller",
+        )
       : [],
-    gateway ? readCertificates() : {},
-    apis.includes("cert-manager.io") ? readPending() : {},
-    backup.target?.type === "s3" ? keysIn(backup.target.secret) : [],
-    items("jobs", "--namespace=openstack", `--selector=${migration}`).then(migrationsOf),
-    monitoring.enabled && apis.includes("monitoring.coreos.com") ? readPrometheusOperator() : undefined,
+    roles.controlPlane.labels ? items(kubectl, "persistentvolumes") : [],
+    items(kubectl, "storageclasses"),
+    items(kubectl, "persistentvolumeclaims", "--namespace=openstack"),
+    Promise.all(namespacesOf({ monitoring }).map((namespace) => imagesIn(kubectl, namespace))),
+    apis.includes("gateway.networking.k8s.io") ? items(kubectl, "gatewayclasses") : [],
+    apis.includes("cert-manager.io")
+      ? items(kubectl, "deployments", "--all-namespaces", `--selector=${certManager}`)
+      : [],
+    gateway ? readCertificates(kubectl) : {},
+    apis.includes("cert-manager.io") ? readPending(kubectl) : {},
+    backup.target?.type === "s3" ? keysIn(kubectl, backup.target.secret) : [],
+    items(kubectl, "jobs", "--namespace=openstack", `--selector=${migration}`).then(migrationsOf),
+    monitoring.enabled && apis.includes("monitoring.coreos.com")
+      ? readPrometheusOperator(kubectl)
+      : undefined,
     // It exits with 1 for a "no".
     kubectl("auth", "can-i", "*", "*", "--all-namespaces").catch(() => "no"),
   ]);
@@ -89,6 +110,9 @@ export async function readCluster({
     // Some providers add a plus sign.
     version: { major: parseInt(version.major), minor: parseInt(version.minor) },
     ...{ nodes, storageClasses, claims },
+    domains,
+    networkPlugin: networkPluginOf({ apis, nodes, daemonSets, kubeOvnControllers }),
+    volumes,
     images: images.flat(),
     apis,
     gatewayClasses: classes.map(({ metadata }) => metadata.name),
@@ -110,7 +134,7 @@ const migration = "app.kubernetes.io/part-of=genestack,app.kubernetes.io/compone
 const groupsIn = (answer: unknown) =>
   (answer as { groups: { name: string }[] }).groups.map(({ name }) => name);
 
-async function json(...args: string[]): Promise<unknown> {
+async function json(kubectl: Kubectl, ...args: string[]): Promise<unknown> {
   const answer = await kubectl(...args);
   try {
     return JSON.parse(answer);
@@ -123,10 +147,10 @@ async function json(...args: string[]): Promise<unknown> {
   }
 }
 
-const items = async (...what: string[]): Promise<KubeObject[]> =>
-  ((await json("get", ...what, "--output=json")) as { items: KubeObject[] }).items;
+const items = async (kubectl: Kubectl, ...what: string[]): Promise<KubeObject[]> =>
+  ((await json(kubectl, "get", ...what, "--output=json")) as { items: KubeObject[] }).items;
 
-async function readPrometheusOperator(): Promise<Cluster["prometheusOperator"]> {
+async function readPrometheusOperator(kubectl: Kubectl): Promise<Cluster["prometheusOperator"]> {
   const found = await kubectl(
     ...["get", "crd", "prometheuses.monitoring.coreos.com", "--ignore-not-found"],
     "--output=jsonpath=of {.metadata.labels.app\\.kubernetes\\.io/part-of}",
@@ -136,7 +160,7 @@ async function readPrometheusOperator(): Promise<Cluster["prometheusOperator"]> 
 }
 
 /** Their keys stay where they are. */
-async function readCertificates(): Promise<Record<string, string>> {
+async function readCertificates(kubectl: Kubectl): Promise<Record<string, string>> {
   const lines = await kubectl(
     ...["get", "secrets", "--namespace=openstack", "--field-selector=type=kubernetes.io/tls"],
     '--output=jsonpath={range .items[*]}{.metadata.name} {.data.tls\\.crt}{"\\n"}{end}',
@@ -149,7 +173,7 @@ async function readCertificates(): Promise<Record<string, string>> {
 }
 
 /** The names alone. */
-const keysIn = async (secret: string): Promise<string[]> =>
+const keysIn = async (kubectl: Kubectl, secret: string): Promise<string[]> =>
   (
     await kubectl(
       ...["get", "secret", secret, "--namespace=openstack", "--ignore-not-found"],
@@ -159,10 +183,10 @@ const keysIn = async (secret: string): Promise<string[]> =>
     .trim()
     .split(" ");
 
-async function readPending(): Promise<Record<string, string>> {
+async function readPending(kubectl: Kubectl): Promise<Record<string, string>> {
   const [certificates, challenges] = await Promise.all([
-    items("certificates.cert-manager.io", "--namespace=openstack"),
-    items("challenges.acme.cert-manager.io", "--namespace=openstack"),
+    items(kubectl, "certificates.cert-manager.io", "--namespace=openstack"),
+    items(kubectl, "challenges.acme.cert-manager.io", "--namespace=openstack"),
   ]);
   return pendingCertificates(certificates, challenges);
 }
@@ -187,27 +211,10 @@ export function pendingCertificates(
 }
 
 /** Pods are many, and long. */
-const imagesIn = async (namespace: string): Promise<string[]> =>
+const imagesIn = async (kubectl: Kubectl, namespace: string): Promise<string[]> =>
   (
     await kubectl(
       ...["get", "pods", `--namespace=${namespace}`, "--field-selector=status.phase=Running"],
       "--output=jsonpath={.items[*].spec.containers[*].image}",
     )
   ).split(" ");
-
-async function kubectl(...args: string[]): Promise<string> {
-  try {
-    const limits = { maxBuffer: 2 ** 28, timeout: 6000 };
-    return (await execute("kubectl", [...args, "--request-timeout=5s"], limits)).stdout;
-  } catch (error) {
-    const { code, stderr = "" } = error as { code?: unknown; stderr?: string };
-    if (code === "ENOENT")
-      throw new NoCluster("the cluster cannot be checked: kubectl is not on PATH", {
-        remedy: "install it: https://kubernetes.io/docs/tasks/tools",
-      });
-    throw new NoCluster("the cluster cannot be read", {
-      why: stderr.trim().split("\n").pop() || "kubectl got no answer within 5 s",
-      remedy: "check KUBECONFIG, and what `kubectl get nodes` says",
-    });
-  }
-}

@@ -2,12 +2,15 @@ import * as pulumi from "@pulumi/pulumi";
 import { imagesOf } from "../../settings/images";
 import { DEFAULT_KUBE_VERSION } from "../chart";
 import type { CloudArgs } from "../cloud";
+import { kubectlWith, NoCluster } from "../cluster/kubectl";
 import { UserError } from "../error";
 import { checkBackups } from "./backups";
-import { type Cluster, NoCluster, readCluster } from "./cluster";
+import { type Cluster, readCluster } from "./cluster";
+import { checkDomain } from "./domain";
 import type { Finding } from "./finding";
 import { checkWays } from "./gateway";
 import { checkMonitoring } from "./monitoring";
+import { checkNetworkPlugin } from "./network-plugin";
 import { checkNodes } from "./nodes";
 import { checkImages } from "./registry";
 import { checkStorage } from "./storage";
@@ -32,6 +35,8 @@ export async function findingsOn(cluster: Cluster, chosen: Required<CloudArgs>):
     ...checkTables(cluster.migrations, settings),
     ...checkUpgradePaths(cluster.migrations, settings),
     ...checkNodes(cluster, chosen),
+    ...checkDomain(cluster, settings),
+    ...checkNetworkPlugin(cluster, chosen),
     ...checkWays(cluster, settings),
     ...checkMonitoring(cluster, settings),
     ...(cluster.apis.includes("metrics.k8s.io") ? [] : [unmeasured]),
@@ -71,22 +76,21 @@ export const textOf = (findings: Finding[]): string =>
  * Refuses a cluster on which an update would fail, with all reasons at once, and warns of what the cloud will lack. A
  * preview needs no cluster, and is as good as an update where there is one.
  *
+ * @param flags select kubectl's cluster; undefined where the preview does not know it yet
+ * @param isPrepared false while resources that the cloud depends on may not exist yet
  * @returns the cluster, if there is one
  */
-export async function preflight(chosen: Required<CloudArgs>): Promise<Cluster | undefined> {
-  let cluster: Cluster;
-  try {
-    cluster = await readCluster(chosen.settings);
-  } catch (error) {
-    if (!(error instanceof NoCluster)) throw error;
-    // The provider will say so as well, if it cannot reach it either.
-    if (!pulumi.runtime.isDryRun()) void pulumi.log.warn(error.message);
-    return undefined;
-  }
+export async function preflight(
+  chosen: Required<CloudArgs>,
+  flags: string[] | undefined,
+  isPrepared: boolean,
+): Promise<Cluster | undefined> {
+  const cluster = flags && (await reachable(chosen, flags));
+  if (!cluster) return undefined;
   const isFirst = cluster.claims.length === 0;
   const findings = await findingsOn(cluster, chosen);
   const blocks = ({ blocks }: Finding) =>
-    blocks === "every update" || (isFirst && blocks === "a first update");
+    isFirst ? isPrepared && blocks !== "nothing" : blocks === "every update";
   const blocking = findings.filter(blocks);
   if (blocking.length > 0)
     throw new UserError("the cluster lacks what the cloud needs", { why: textOf(blocking) });
@@ -94,4 +98,17 @@ export async function preflight(chosen: Required<CloudArgs>): Promise<Cluster | 
   if (isFirst && findings.length > 0)
     void pulumi.log.warn(`the cloud will lack something: ${textOf(findings)}`);
   return cluster;
+}
+
+/** An update waits longer than a preview: a busy API server is no reason to skip its checks. */
+async function reachable({ settings }: Required<CloudArgs>, flags: string[]): Promise<Cluster | undefined> {
+  const isPreview = pulumi.runtime.isDryRun();
+  try {
+    return await readCluster(settings, kubectlWith(flags, isPreview ? undefined : 30));
+  } catch (error) {
+    if (!(error instanceof NoCluster)) throw error;
+    // The provider will say so as well, if it cannot reach it either.
+    if (!isPreview) void pulumi.log.warn(error.message);
+    return undefined;
+  }
 }

@@ -1,60 +1,91 @@
 import type { Footprint } from "../../settings/footprints";
+import { computeLabels, networkNodes } from "../../settings/node-labels";
+import { tolerationsOf } from "../../settings/placement";
 import type { ServiceName, Settings } from "../../settings/schema";
 import type { CloudArgs } from "../cloud";
 import { fileBackends } from "../openstack/cinder/backends";
-import { usualNodes } from "../openstack/nova/compute";
 import type { Cluster } from "./cluster";
+import { checkControlPlane } from "./control-plane";
 import type { Finding } from "./finding";
+import {
+  hasLabels,
+  type Labels,
+  labelTexts,
+  lastingTaints,
+  nodeNames,
+  taintText,
+  tolerateRemedy,
+} from "./scheduling";
 
-type Labels = Record<string, string>;
 /** Labels of the nodes that a service runs on, and what these nodes do. */
 type Wanted = [service: ServiceName, labels: Labels, what: string];
 
 /** What nodes need: to be enough for servers that never share one, and the labels that services look for. */
 export function checkNodes(
-  { nodes }: Pick<Cluster, "nodes">,
-  { settings, footprint }: Required<CloudArgs>,
+  cluster: Pick<Cluster, "nodes" | "volumes">,
+  chosen: Required<CloudArgs>,
 ): Finding[] {
-  // Nodes that are drained or tainted come back, or are tolerated by what is to run there.
-  const apart = Math.max(
-    settings.database.replicas ?? footprint.database.replicas,
-    settings.queue.replicas ?? footprint.queue.replicas,
-  );
-  const few: Finding = {
-    what: `there ${nodes.length === 1 ? "is 1 node" : `are ${nodes.length} nodes`}, and ${apart} servers of database and queue each need one of their own`,
-    remedy: "add nodes; or, for trials, set genestack:footprint to aio",
-    blocks: "a first update",
-  };
+  const { nodes } = cluster;
+  const { settings, footprint } = chosen;
   const unlabelled = wantedLabels(settings, footprint).filter(
     ([service, labels]) =>
-      settings.services.includes(service) &&
-      !nodes.some(({ metadata }) => hasAll(metadata.labels ?? {}, labels)),
+      settings.services.includes(service) && !nodes.some((node) => hasLabels(node, labels)),
   );
   return [
-    ...(nodes.length < apart ? [few] : []),
+    ...checkControlPlane(cluster, chosen),
     ...withoutVolumes(nodes, settings, footprint),
     ...unlabelled.map(([, labels, what]): Finding => {
-      const text = Object.entries(labels).map(([name, value]) => `${name}=${value}`);
+      const text = labelTexts(labels);
       return {
         what: `no node ${what}: none has the label ${text.join(" and ")}`,
         remedy: `kubectl label node NODE ${text.join(" ")}`,
         blocks: "nothing",
       };
     }),
+    ...taintedAgentNodes(nodes, "network", chosen),
+    ...taintedAgentNodes(nodes, "compute", chosen),
+  ];
+}
+
+/** A DaemonSet skips such nodes silently, and one without any node counts as rolled out. */
+function taintedAgentNodes(
+  nodes: Cluster["nodes"],
+  role: "compute" | "network",
+  { settings, footprint }: Required<CloudArgs>,
+): Finding[] {
+  const isCompute = role === "compute";
+  const service = isCompute ? "nova" : "neutron";
+  if (!settings.services.includes(service)) return [];
+  const labels = isCompute
+    ? computeLabels(settings, footprint)
+    : (networkNodes(settings, footprint).nodes ?? {});
+  const tolerations = tolerationsOf(settings, isCompute ? ["compute"] : ["network", "compute"]);
+  const selected = nodes.filter((node) => hasLabels(node, labels));
+  const tainted = selected.filter((node) => lastingTaints(node, tolerations).length > 0);
+  const isAll = tainted.length === selected.length;
+  // Without labels, taints are how an operator keeps agents off some nodes.
+  if (tainted.length === 0 || (!isAll && Object.keys(labels).length === 0)) return [];
+  const taints = tainted.flatMap((node) => lastingTaints(node, tolerations));
+  const isPatched = JSON.stringify(settings[service].patches ?? []).includes("tolerations");
+  return [
+    {
+      what:
+        `${role} agents cannot be scheduled on ${tainted.length} of ${selected.length} ${role} nodes: ` +
+        `tainted ${[...new Set(taints.map(taintText))].join(" and ")} (${nodeNames(tainted)})`,
+      remedy: tolerateRemedy(role, taints),
+      blocks: isAll && !isPatched ? "a first update" : "nothing",
+    },
   ];
 }
 
 /** Volumes of type files are on one node: pods of nova-compute on others would wait for them for ever. */
-function withoutVolumes(
-  nodes: Cluster["nodes"],
-  { services, cinder, nova }: Settings,
-  footprint: Footprint,
-): Finding[] {
+function withoutVolumes(nodes: Cluster["nodes"], settings: Settings, footprint: Footprint): Finding[] {
+  const { services, cinder, nova } = settings;
   const { driver } = nova.compute ?? footprint.compute;
   const [backend] = fileBackends(cinder.backends ?? footprint.volumes);
   if (driver === "fake" || !backend || !services.includes("nova") || !services.includes("cinder")) return [];
-  const labels = hostLabels(nova, footprint);
-  const hosts = nodes.filter(({ metadata }) => hasAll(metadata.labels ?? {}, labels));
+  const labels = computeLabels(settings, footprint);
+  const hosts = nodes.filter((node) => hasLabels(node, labels));
   if (hosts.length < 2) return [];
   return [
     {
@@ -67,18 +98,11 @@ function withoutVolumes(
   ];
 }
 
-const hasAll = (labels: Labels, wanted: Labels) =>
-  Object.entries(wanted).every(([name, value]) => labels[name] === value);
-
-/** Labels of the nodes that run servers. */
-function hostLabels(nova: Settings["nova"], footprint: Footprint): Labels {
-  const compute: NonNullable<Settings["nova"]["compute"]> = nova.compute ?? footprint.compute;
-  return compute.nodes ?? usualNodes[compute.driver];
-}
-
-function wantedLabels({ neutron, nova }: Settings, footprint: Footprint): Wanted[] {
-  const { nodes = footprint.network.nodes ?? {}, gateways = footprint.network.gateways } = neutron;
-  const hosts = hostLabels(nova, footprint);
+function wantedLabels(settings: Settings, footprint: Footprint): Wanted[] {
+  const { neutron, nova } = settings;
+  const { nodes = {}, computeNodes } = networkNodes(settings, footprint);
+  const { gateways = footprint.network.gateways } = neutron;
+  const hosts = computeLabels(settings, footprint);
   const toProviders: Wanted[] = gateways
     ? [["neutron", { ...nodes, ...gateways }, "leads to provider networks"]]
     : [];
@@ -86,5 +110,8 @@ function wantedLabels({ neutron, nova }: Settings, footprint: Footprint): Wanted
     ...(["nova", { ...hosts, ...label }] as const),
     `is of the compute group ${name}`,
   ]);
-  return [["neutron", nodes, "has networks"], ...toProviders, ["nova", hosts, "runs servers"], ...groups];
+  // Compute nodes alone are enough where they have the agents too.
+  const networks: Wanted[] =
+    computeNodes && !settings.nodes.network.labels ? [] : [["neutron", nodes, "has networks"]];
+  return [...networks, ...toProviders, ["nova", hosts, "runs servers"], ...groups];
 }

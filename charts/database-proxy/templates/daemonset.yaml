@@ -11,7 +11,7 @@ spec:
     matchLabels: {{- include "proxy.selector" . | nindent 6 }}
   updateStrategy:
     # The next one of a node serves before the last one stops.
-    rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
+    rollingUpdate: { maxSurge: 10%, maxUnavailable: 0 }
   template:
     metadata:
       labels: {{- include "proxy.labels" . | nindent 8 }}

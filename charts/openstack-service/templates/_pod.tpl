@@ -41,6 +41,10 @@ securityContext:
   # Else root alone could listen there.
   sysctls: [{ name: net.ipv4.ip_unprivileged_port_start, value: {{ $pod.port | quote }} }]
   {{- end }}
+  {{- if include "service.usesNode" $pod }}
+  # Folders of the node are not relabelled, and SELinux denies them to the default container type.
+  seLinuxOptions: { type: spc_t }
+  {{- end }}
   seccompProfile:
     type: {{ empty $privileges.privileged | ternary "RuntimeDefault" "Unconfined" }}
 {{- if or $pod.init $pod.beside }}
@@ -95,6 +99,13 @@ volumes:
   {{- end }}
   {{- end }}
   {{- end }}
+{{- end }}
+
+{{/* Not empty if any container of the pod mounts a folder of its node. Takes the pod. */}}
+{{- define "service.usesNode" -}}
+{{- range concat (list .) (values (.init | default dict)) (values (.sidecars | default dict)) }}
+{{- range .volumes }}{{ if .host }}true{{ end }}{{ end }}
+{{- end }}
 {{- end }}
 
 {{/* Takes root, pod, command, and an image and privileges that are not the pod's. */}}

@@ -122,7 +122,7 @@ type: {{ $strategy }}
 {{- if eq (.kind | default "Deployment") "Deployment" }}
 rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
 {{- else if eq .kind "DaemonSet" }}
-rollingUpdate: { maxSurge: 0, maxUnavailable: {{ .maxUnavailable | default 1 }} }
+rollingUpdate: { maxSurge: 0, maxUnavailable: {{ .maxUnavailable | default "10%" }} }
 {{- end }}
 {{- end }}
 {{- end }}
@@ -153,7 +153,7 @@ rollingUpdate: { maxSurge: 0, maxUnavailable: {{ .maxUnavailable | default 1 }} 
 nodeSelector: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- $together := include "service.together" . }}
-{{- if or $nodes.without $nodes.onePerNode $together }}
+{{- if or $nodes.anyOf $nodes.without $nodes.onePerNode $together }}
 affinity:
   {{- if $nodes.onePerNode }}
   podAntiAffinity:
@@ -162,16 +162,21 @@ affinity:
         labelSelector:
           matchLabels: {{- include "service.selector" . | nindent 12 }}
   {{- end }}
-  {{- with $nodes.without }}
+  {{- if or $nodes.anyOf $nodes.without }}
   nodeAffinity:
     requiredDuringSchedulingIgnoredDuringExecution:
       nodeSelectorTerms:
+        {{- range $nodes.anyOf | default (list dict) }}
         - matchExpressions:
-            {{- range . }}
+            {{- range $key, $value := . }}
+            - { key: {{ $key | quote }}, operator: In, values: [{{ $value | quote }}] }
+            {{- end }}
+            {{- range $nodes.without }}
             {{- range $key, $value := . }}
             - { key: {{ $key }}, operator: NotIn, values: [{{ $value | quote }}] }
             {{- end }}
             {{- end }}
+        {{- end }}
   {{- end }}
   {{- with $together }}
   podAffinity:

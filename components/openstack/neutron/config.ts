@@ -16,6 +16,7 @@ export const requestsPerWorker = 2;
 export function neutronConfig(args: NeutronSurroundings) {
   const { namespace, release, region, workers = 1 } = args;
   const endpoint = { region_name: region, endpoint_type: "internal" } as const;
+  const mtus = mtuOptions(args);
   return config("neutron", {
     "neutron.conf": {
       DEFAULT: {
@@ -32,6 +33,7 @@ export function neutronConfig(args: NeutronSurroundings) {
         rpc_state_report_workers: 0,
         dhcp_agent_notification: false,
         dns_domain: "openstack.internal.",
+        ...(mtus.global === undefined ? {} : { global_physnet_mtu: mtus.global }),
         ...(args.named ? { external_dns_driver: "designate" } : {}),
       },
       // A request that makes a port holds up to three connections. With fewer, some hold what others wait for, for good.
@@ -47,6 +49,7 @@ export function neutronConfig(args: NeutronSurroundings) {
         tenant_network_types: [args.tunnel],
         extension_drivers: ["port_security", "qos", "dns_domain_ports"],
         overlay_ip_version: 4,
+        ...mtus.ml2,
       },
       ...typeDrivers(args),
       ovn: {
@@ -75,6 +78,18 @@ export function neutronConfig(args: NeutronSurroundings) {
       oslo_concurrency: { lock_path: "/tmp" },
     },
   });
+}
+
+/** Neutron caps every network at global_physnet_mtu (plugins/ml2/drivers/helpers.py), so that is the largest of them. */
+function mtuOptions({ mtu, providerNetworks }: Network) {
+  const providers = Object.entries(providerNetworks);
+  if (mtu === undefined && providers.every(([, provider]) => provider.mtu === undefined)) return {};
+  const path = mtu ?? 1500;
+  const physical = providers.map(([name, provider]) => [name, provider.mtu ?? path] as const);
+  return {
+    global: Math.max(path, ...physical.map(([, one]) => one)),
+    ml2: { path_mtu: path, physical_network_mtus: physical.map(([name, one]) => `${name}:${one}`) },
+  };
 }
 
 /** Which networks there may be, of each type. */

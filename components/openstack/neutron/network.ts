@@ -7,10 +7,16 @@ export interface Network {
   datapath: "system" | "userspace";
   /** How packets of networks without a provider get from node to node. With vxlan there may be 4096 such networks. */
   tunnel: "geneve" | "vxlan";
+  /** CIDR in which each node has its tunnel endpoint. Default: the node's Kubernetes address is used. */
+  tunnelNetwork?: string;
+  /** MTU of the network between the nodes; instances get that less the tunnel's overhead. Default: 1500. */
+  mtu?: number;
   /** Networks that exist already outside the cloud, by the names that Neutron knows them by. */
   providerNetworks: Record<string, ProviderNetwork>;
   /** Labels of the nodes that have networks of instances: compute nodes and gateways. Default: all nodes. */
   nodes?: Record<string, string>;
+  /** Labels of compute nodes that have networks without carrying the labels of `nodes`. Default: none. */
+  computeNodes?: Record<string, string>;
   /**
    * Labels of those among them through which routers reach provider networks. Default: all, and floating addresses are
    * those of the instance's own node.
@@ -30,6 +36,8 @@ export interface ProviderNetwork {
   vlans?: string;
   /** Whether a network may be the provider's as it is, without VLAN. Default: true. */
   flat?: boolean;
+  /** MTU of the physical network. Default: the `mtu` between the nodes. */
+  mtu?: number;
   /**
    * Address that the node has there itself, 172.24.4.1/24, so that it reaches the instances: for a cloud of one node.
    * The node forwards nothing that comes from there.

@@ -7,6 +7,7 @@ import {
   type VolumeValues,
   type WorkloadValues,
 } from "../values";
+import { agentNodes } from "./agent-nodes";
 
 /** Of each database: for clients, and for the servers among themselves. */
 export const ovnPorts = { nb: { clients: 6641, peers: 6643 }, sb: { clients: 6642, peers: 6644 } };
@@ -172,19 +173,25 @@ const clientEnvironment = (northbound: string, southbound: string) => [
 
 /** What runs on every node that has networks of instances. */
 function host(args: Args): Record<string, WorkloadValues> {
-  const { nodes: labels, gateways } = args;
-  const nodes = labels && { labels };
+  const { gateways } = args;
+  const nodes = agentNodes(args);
   return {
     ovsdb: { ...ovsdb(args), nodes },
     vswitchd: { ...vswitchd(args), nodes },
     ...(gateways
       ? {
-          controller: { ...controller(args, "host"), nodes: { labels, without: [gateways] } },
-          gateway: { ...controller(args, "gateway"), nodes: { labels: { ...labels, ...gateways } } },
+          controller: { ...controller(args, "host"), nodes: { ...nodes, without: [gateways] } },
+          gateway: {
+            ...controller(args, "gateway"),
+            nodes: { ...nodes, labels: { ...nodes?.labels, ...gateways } },
+          },
         }
       : { controller: { ...controller(args, "gateway"), nodes } }),
   };
 }
+
+/** Init containers run in the order of their names, and this one must come first. */
+const ownOpenvswitch = { "assert-owner": { command: ["sh", "/programs/own-openvswitch.sh"] } };
 
 const openvswitch: VolumeValues = { path: openvswitchFolder, host: openvswitchFolder };
 
@@ -221,7 +228,7 @@ function vswitchd({ images, datapath, providerNetworks }: Args): WorkloadValues 
     kind: "DaemonSet",
     image: images.openvswitch,
     command: isAlone ? command : ["sh", "/programs/openvswitch.sh", datapath, ...addresses, "--", ...command],
-    init: { datapath: { command: ["sh", "/programs/openvswitch-datapath.sh", datapath] } },
+    init: { ...ownOpenvswitch, datapath: { command: ["sh", "/programs/openvswitch-datapath.sh", datapath] } },
     strategy: "OnDelete",
     host: { network: true },
     privileges: isAlone
@@ -237,14 +244,18 @@ function vswitchd({ images, datapath, providerNetworks }: Args): WorkloadValues 
     dependsOn: ["DaemonSet/ovsdb"],
     volumes: {
       openvswitch,
-      programs: programs("openvswitch-datapath.sh", ...(isAlone ? [] : ["openvswitch.sh"])),
+      programs: programs(
+        "own-openvswitch.sh",
+        "openvswitch-datapath.sh",
+        ...(isAlone ? [] : ["openvswitch.sh"]),
+      ),
     },
   };
 }
 
 /** Turns what OVN says into flows of the node's Open vSwitch, over sockets in its folder: it needs no powers for that. */
 function controller({ southbound, ...args }: Args, role: "gateway" | "host"): WorkloadValues {
-  const { datapath, tunnel, providerNetworks } = args;
+  const { datapath, tunnel, tunnelNetwork, mtu, providerNetworks } = args;
   const socket = `${run.path}/controller.ctl`;
   const networks = Object.entries(providerNetworks).map(
     ([network, { bridge, interface: port = "" }]) => `${network}:${bridge}:${port}`,
@@ -253,6 +264,7 @@ function controller({ southbound, ...args }: Args, role: "gateway" | "host"): Wo
     kind: "DaemonSet",
     command: ["ovn-controller", `unix:${openvswitchFolder}/db.sock`, `--unixctl=${socket}`, ...tls, ...logs],
     init: {
+      ...ownOpenvswitch,
       chassis: {
         command: [
           ...["sh", "/programs/ovn-addresses.sh", "sh", "/programs/ovn-chassis.sh"],
@@ -264,7 +276,11 @@ function controller({ southbound, ...args }: Args, role: "gateway" | "host"): Wo
       { name: "NODE_NAME", field: "spec.nodeName" },
       { name: "NODE_IP", field: "status.hostIP" },
       { name: "OVN_SB_DB", value: southbound },
+      ...(tunnelNetwork ? [{ name: "TUNNEL_NETWORK", value: tunnelNetwork }] : []),
+      ...(mtu ? [{ name: "TUNNEL_MTU", value: `${mtu}` }] : []),
     ],
+    // To see the node's interfaces.
+    host: tunnelNetwork || mtu ? { network: true } : undefined,
     privileges: { user: 0 },
     checks: {
       ready: ["sh", "-c", `test "$(${control(socket, "connection-status").join(" ")})" = connected`],
@@ -273,7 +289,7 @@ function controller({ southbound, ...args }: Args, role: "gateway" | "host"): Wo
     dependsOn: ["DaemonSet/vswitchd", "Job/schema"],
     volumes: {
       ...{ identity: identityVolume, openvswitch, run },
-      programs: programs("ovn-addresses.sh", "ovn-chassis.sh"),
+      programs: programs("own-openvswitch.sh", "ovn-addresses.sh", "ovn-chassis.sh", "node-address.sh"),
     },
   };
 }

@@ -3,6 +3,7 @@ import { type Pod, type Workload, wsgi } from "../description";
 import type { NeutronSurroundings } from "../neutron";
 import { connectedTo } from "../pod-values";
 import { environment, pythonCommand } from "../program";
+import { agentNodes } from "./agent-nodes";
 import { requestsPerWorker } from "./config";
 import { ovnClient, withOvnAddresses } from "./ovn-client";
 import { identityVolume, openvswitchFolder, ovnIdentity, ovnPorts } from "./ovn-values";
@@ -101,7 +102,7 @@ export function metadataAgent(
       // As it is root already: a prefix of commands that does nothing, for without one it would be sudo.
       { name: environmentName("agent", "root_helper"), value: "env" },
     ],
-    nodes: args.nodes && { labels: args.nodes },
+    nodes: agentNodes(args),
     host: { network: true },
     // Namespaces outlive the pod that made them: Kubernetes lets only privileged containers share mounts with the node.
     privileges: { user: 0, privileged: true },

@@ -6,7 +6,14 @@ import { helperPath, helperVolume } from "../helpers";
 import { environment, PROGRAMS, python } from "../program";
 import type { EnvValues } from "../values";
 import { libvirt, nodeVolumes, readOnlySocket, socket } from "./libvirt";
-import { filesSidecar, certificatesVolume, migrationOptions, serversMove } from "./migration";
+import {
+  filesSidecar,
+  certificatesVolume,
+  clusterDomainEnv,
+  migrationNetworkEnv,
+  migrationOptions,
+  serversMove,
+} from "./migration";
 
 const nodes = z.record(z.string(), z.string()).optional();
 
@@ -37,6 +44,12 @@ export interface LibvirtCompute extends z.output<typeof libvirtDriver> {
   fileBackends?: string[];
   /** MiB of memory of each node that are no server's. Default: Nova's own, 512. */
   reservedMemory?: number;
+  /** Whether volumes may come over iSCSI, which needs the node's /etc/iscsi. Default: true. */
+  iscsi?: boolean;
+  /** DNS domain of the cluster. Default: cluster.local. */
+  clusterDomain?: string;
+  /** CIDR in which each node has its address for live migration. Default: its Kubernetes address is used. */
+  migrationNetwork?: string;
 }
 
 /** Compute nodes with settings of their own. */
@@ -131,7 +144,7 @@ const identityContainer = { command: [python, "-c", identity] };
 const fakeCompute = (files: string[]) => novaCompute(files, { init: { identity: identityContainer } });
 
 function libvirtCompute(files: string[], compute: LibvirtCompute): Workload {
-  const { fileBackends = [] } = compute;
+  const { fileBackends = [], iscsi = true } = compute;
   const moves = serversMove(compute);
   const workload = novaCompute(files, {
     dependsOn: ["StatefulSet/conductor", "DaemonSet/libvirt"],
@@ -149,7 +162,13 @@ function libvirtCompute(files: string[], compute: LibvirtCompute): Workload {
     host: { network: true, pid: true, ipc: true },
     // root: it connects disks and interfaces to the node, and its files to servers.
     privileges: { user: 0, privileged: true, writableRoot: true },
-    env: [...env, { name: "NAMESPACE", field: "metadata.namespace" }, helperPath],
+    env: [
+      ...env,
+      { name: "NAMESPACE", field: "metadata.namespace" },
+      helperPath,
+      ...clusterDomainEnv(compute),
+      ...migrationNetworkEnv(compute),
+    ],
     volumes: {
       ...nodeVolumes,
       helpers: {
@@ -157,12 +176,19 @@ function libvirtCompute(files: string[], compute: LibvirtCompute): Workload {
         files: [...helperVolume.files, "mount", "iscsiadm", "cryptsetup", ...(moves ? ["ssh", "scp"] : [])],
       },
       // Volumes over iSCSI: who the node is, its sessions, and what keeps others from them.
-      iscsi: { path: "/etc/iscsi", host: "/etc/iscsi" },
-      "iscsi-nodes": { path: "/var/lib/iscsi", host: "/var/lib/iscsi" },
+      ...(iscsi
+        ? {
+            iscsi: { path: "/etc/iscsi", host: "/etc/iscsi" },
+            "iscsi-nodes": { path: "/var/lib/iscsi", host: "/var/lib/iscsi" },
+          }
+        : {}),
       locks: { path: "/run/lock", host: "/run/lock" },
       firmware: { path: "/etc/qemu/firmware", host: "/var/lib/libvirt/firmware", readOnly: true },
       ...(moves
-        ? { certificates: certificatesVolume, programs: { path: PROGRAMS, files: ["server_files.py"] } }
+        ? {
+            certificates: certificatesVolume,
+            programs: { path: PROGRAMS, files: ["server_files.py", "node-address.sh"] },
+          }
         : {}),
       ...Object.fromEntries(
         fileBackends.map((name) => [

@@ -1,6 +1,7 @@
 import type { Workload } from "../description";
+import { programs } from "../program";
 import type { LibvirtCompute } from "./compute";
-import { certificatesVolume, serversMove } from "./migration";
+import { certificatesVolume, migrationNetworkEnv, serversMove } from "./migration";
 
 /** Ports of consoles on a node, below those of the Kubernetes API: remote_display_port_min, _max in programs/libvirt.sh. */
 export const consolePorts: [number, number] = [5900, 6399];
@@ -9,6 +10,9 @@ export const consolePorts: [number, number] = [5900, 6399];
 export const sockets = "/run/libvirt";
 export const socket = `${sockets}/libvirt-sock`;
 export const readOnlySocket = `${socket}-ro`;
+
+/** The node's side of libvirt's /etc: the node's own /etc may be read-only. */
+const persistent = "/var/lib/libvirt/etc";
 
 /** What libvirtd and nova-compute both see of their node. */
 export const nodeVolumes = {
@@ -39,9 +43,16 @@ export function libvirt(args: LibvirtCompute): Workload {
     env: [
       { name: "NODE_NAME", field: "spec.nodeName" },
       { name: "NODE_IP", field: "status.hostIP" },
+      ...migrationNetworkEnv(args),
     ],
     files: [],
-    init: { check: { command: ["/bin/sh", "/programs/libvirt.sh", "check", virtType] } },
+    init: {
+      check: { command: ["/bin/sh", "/programs/libvirt.sh", "check", virtType] },
+      "copy-state": {
+        command: ["/bin/sh", "/programs/libvirt-state.sh", "/node-etc", persistent],
+        volumes: { "node-etc": { path: "/node-etc", host: "/etc", readOnly: true } },
+      },
+    },
     command: () => ["/bin/sh", "/programs/libvirt.sh", "run", ...group],
     checks: { ready: ["virsh", "connect", "qemu:///system"], alive: ["virsh", "connect", "qemu:///system"] },
     // Attaching and moving servers fails meanwhile: a node's turn comes when someone deletes its pod.
@@ -51,12 +62,14 @@ export function libvirt(args: LibvirtCompute): Workload {
     volumes: {
       ...nodeVolumes,
       // Definitions of the servers.
-      servers: { path: "/etc/libvirt/qemu", host: "/etc/libvirt/qemu" },
+      servers: { path: "/etc/libvirt/qemu", host: `${persistent}/qemu` },
       logs: { path: "/var/log/libvirt", host: "/var/log/libvirt" },
       // Keys of encrypted volumes, without which a node that was off could not start their servers.
-      secrets: { path: "/etc/libvirt/secrets", host: "/etc/libvirt/secrets" },
+      secrets: { path: "/etc/libvirt/secrets", host: `${persistent}/secrets` },
       groups: { path: "/sys/fs/cgroup", host: "/sys/fs/cgroup" },
-      ...(serversMove(args) ? { certificates: certificatesVolume } : {}),
+      ...(serversMove(args)
+        ? { certificates: certificatesVolume, programs: programs("node-address.sh") }
+        : {}),
       ...Object.fromEntries(
         Object.entries(cephKeys).map(([uuid, secret]) => [
           `ceph-${uuid}`,

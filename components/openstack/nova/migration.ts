@@ -2,8 +2,8 @@ import type { Config } from "../../../releases/catalogue/types";
 import type { Pod, Workload } from "../description";
 import { keysRules } from "../keys";
 import { PROGRAMS, pythonCommand } from "../program";
-import type { VolumeValues } from "../values";
-import type { Compute } from "./compute";
+import type { EnvValues, VolumeValues } from "../values";
+import type { Compute, LibvirtCompute } from "./compute";
 
 /*
  * How servers move between nodes: libvirtds hand those that run over to each other, with their memory and disks, and
@@ -20,12 +20,22 @@ const secret = `nova-${certificates}`;
 
 export const certificatesVolume: VolumeValues = { path: `/${certificates}`, secret };
 
+/** Nodes address each other by the DNS name of their IP address, which is in the cluster's domain. */
+export const clusterDomainEnv = ({ clusterDomain }: Pick<LibvirtCompute, "clusterDomain">): EnvValues[] =>
+  clusterDomain ? [{ name: "CLUSTER_DOMAIN", value: clusterDomain }] : [];
+
+export const migrationNetworkEnv = (compute: LibvirtCompute): EnvValues[] =>
+  compute.migrationNetwork && serversMove(compute)
+    ? [{ name: "MIGRATION_NETWORK", value: compute.migrationNetwork }]
+    : [];
+
 /** Who has that of libvirt is root on all nodes. That of QEMU is for the processes of servers. */
-export const certificatesJob: Pod = {
+export const certificatesJob = (compute: LibvirtCompute): Pod => ({
   command: pythonCommand("certificates.py", secret, "libvirt", "qemu"),
   rules: keysRules(secret),
   accounts: false,
-};
+  env: clusterDomainEnv(compute),
+});
 
 const folder = "/var/lib/nova/instances";
 

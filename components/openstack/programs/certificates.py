@@ -1,12 +1,14 @@
-"""Fills a Secret with certificates for pods that know each other by their names in the DNS: a-b-c-d.NAMESPACE.pod.cluster.local.
+"""Fills a Secret with certificates for pods that know each other by their names in the DNS: a-b-c-d.NAMESPACE.pod.CLUSTER_DOMAIN.
 
 For each NAME it makes NAME.key, NAME.crt, which is that of every pod of the namespace, and NAME-ca.crt, the certificate of the
-authority that has signed it. Nobody keeps that one's key. What is there already is not made anew.
+authority that has signed it. Nobody keeps that one's key. Existing ones are kept unless they are for another domain.
 
 Usage: certificates.py SECRET NAME...
 """
 
+import os
 import pathlib
+import ssl
 import subprocess
 import sys
 import tempfile
@@ -22,14 +24,14 @@ distinguished_name = name
 basicConstraints = critical, CA:TRUE
 [pod]
 basicConstraints = critical, CA:FALSE
-subjectAltName = DNS:*.{namespace}.pod.cluster.local
+subjectAltName = DNS:{pods}
 """
 
 
-def make(name: str, namespace: str) -> dict[str, bytes]:
+def make(name: str, pods: str) -> dict[str, bytes]:
     with tempfile.TemporaryDirectory() as folder:
         files = pathlib.Path(folder)
-        (files / "request").write_text(REQUEST.format(namespace=namespace))
+        (files / "request").write_text(REQUEST.format(pods=pods))
 
         def certify(what: str, *signed: str) -> None:
             command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 36500 -config request"
@@ -45,12 +47,18 @@ def make(name: str, namespace: str) -> dict[str, bytes]:
         }
 
 
+def for_other_domain(certificate: bytes, pods: str) -> bool:
+    """True only of a certificate that this script made; one that an operator put there is kept."""
+    der = ssl.PEM_cert_to_DER_cert(certificate.decode()) if certificate.startswith(b"-----BEGIN CERT") else b""
+    return b" authority" in der and b".pod." in der and pods.encode() not in der
+
+
 def main(secret: str, *names: str) -> None:
     found, data = keys.read(secret)
-    missing = [name for name in names if f"{name}.key" not in data]
-    namespace = kubernetes_api.read("namespace")
+    pods = f"*.{kubernetes_api.read('namespace')}.pod.{os.environ.get('CLUSTER_DOMAIN', 'cluster.local')}"
+    missing = [name for name in names if f"{name}.key" not in data or for_other_domain(data[f"{name}.crt"], pods)]
     for name in missing:
-        data |= make(name, namespace)
+        data |= make(name, pods)
     if missing:
         keys.call(secret, keys.patch_of(found, data))
     print(f"{secret}: made {', '.join(missing) or 'nothing, all is there'}")

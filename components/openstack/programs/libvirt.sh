@@ -41,6 +41,8 @@ CONF
 # Nodes hand servers over to each other. Their libvirtds know each other by one certificate; QEMU, whose servers may be anyone's,
 # has another one, in a folder of the node's: servers outlive the files of the pod that started them.
 trust_nodes() {
+  [ -z "${MIGRATION_NETWORK:-}" ] ||
+    NODE_IP=$(sh "${0%/*}/node-address.sh" "$MIGRATION_NETWORK" genestack:nova.migrationNetwork)
   mkdir -p /etc/pki/CA /etc/pki/libvirt/private /var/lib/libvirt/migration
   install -m 0444 /node-certificates/libvirt-ca.crt /etc/pki/CA/cacert.pem
   install -m 0444 /node-certificates/qemu-ca.crt /var/lib/libvirt/migration/ca-cert.pem

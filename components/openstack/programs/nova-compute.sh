@@ -1,16 +1,20 @@
 #!/bin/sh
 # Runs nova-compute with options that depend on the node. Configuration files come after this one, and win.
 #
-# Usage: nova-compute.sh NOVA_COMPUTE ARGUMENT...      NAMESPACE and OS_DEFAULT__MY_IP are set
+# Usage: nova-compute.sh NOVA_COMPUTE ARGUMENT...      NAMESPACE and OS_DEFAULT__MY_IP are set;
+# CLUSTER_DOMAIN and MIGRATION_NETWORK, a CIDR, may be
 set -eu
 # KVM where the processors virtualise; they are emulated elsewhere.
 type=qemu
 if [ -c /dev/kvm ] && grep -qwE 'vmx|svm' /proc/cpuinfo; then type=kvm; fi
+address=$OS_DEFAULT__MY_IP
+[ -z "${MIGRATION_NETWORK:-}" ] ||
+  address=$(sh "${0%/*}/node-address.sh" "$MIGRATION_NETWORK" genestack:nova.migrationNetwork)
 # Other nodes reach it by its name as a pod, which is in its certificate.
 cat >/tmp/node.conf <<CONF
 [libvirt]
 virt_type = $type
-live_migration_inbound_addr = $(echo "$OS_DEFAULT__MY_IP" | tr .: --).$NAMESPACE.pod.cluster.local
+live_migration_inbound_addr = $(echo "$address" | tr .: --).$NAMESPACE.pod.${CLUSTER_DOMAIN:-cluster.local}
 CONF
 program=$1
 shift

@@ -1,0 +1,50 @@
+import * as pulumi from "@pulumi/pulumi";
+import { defaultProviderName } from "./connection";
+
+export const cloudType = "genestack:index:Cloud";
+
+/** What Cloud records as its output `binding`. */
+export interface Binding {
+  /** UID of the namespace kube-system; undefined until an update has reached the cluster. */
+  cluster?: string;
+  /** URN of the provider that the caller passed; undefined for the default one. */
+  provider?: string;
+}
+
+/** What the stack's state says of a cloud before this update. */
+export interface Deployed {
+  /** Undefined in states that were written before clusters were recorded. */
+  binding?: Binding;
+  /** UID of the namespace openstack, which every state has once anything was applied. */
+  namespace?: string;
+  /** Path that the default provider stored, in those older states. */
+  kubeconfig?: string;
+}
+
+interface StoredResource {
+  type: string;
+  outputs: { binding?: Binding; kubeconfig?: unknown; metadata?: { name?: string; uid?: string } };
+}
+
+/** The engine answers from the last checkpoint, with any backend. Undefined where the stack has no such cloud. */
+export async function readDeployed(name: string): Promise<Deployed | undefined> {
+  const stackName = [pulumi.getOrganization(), pulumi.getProject(), pulumi.getStack()].join("/");
+  const { outputs = {} } = (await pulumi.runtime.invoke("pulumi:pulumi:readStackResourceOutputs", {
+    stackName,
+  })) as { outputs?: Record<string, StoredResource> };
+  return deployedIn(outputs, name);
+}
+
+/** @param resources by URN */
+export function deployedIn(resources: Record<string, StoredResource>, name: string): Deployed | undefined {
+  const find = (type: string, name: string): StoredResource["outputs"] | undefined =>
+    Object.entries(resources).find(([urn]) => urn.endsWith(`${type}::${name}`))?.[1].outputs;
+  const cloud = find(cloudType, name);
+  if (!cloud) return undefined;
+  const kubeconfig = find("::pulumi:providers:kubernetes", defaultProviderName)?.kubeconfig;
+  return {
+    binding: cloud.binding,
+    namespace: find(`${cloudType}$kubernetes:core/v1:Namespace`, "openstack")?.metadata?.uid,
+    kubeconfig: typeof kubeconfig === "string" && kubeconfig !== "" ? kubeconfig : undefined,
+  };
+}

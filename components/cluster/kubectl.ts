@@ -1,0 +1,42 @@
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { UserError } from "../error";
+
+/** The cluster is unreachable, or refuses our credentials. */
+export class NoCluster extends UserError {}
+
+/** Runs kubectl against one cluster and returns its output. Throws NoCluster. */
+export type Kubectl = (...args: string[]) => Promise<string>;
+
+const execute = promisify(execFile);
+
+/**
+ * kubectl supports every authentication method that a kubeconfig can name.
+ *
+ * @param flags select the cluster. Default: the current context of KUBECONFIG.
+ * @param seconds to wait for each answer
+ */
+export function kubectlWith(flags: string[] = [], seconds = 5): Kubectl {
+  const run: Kubectl = async (...args) => {
+    try {
+      const limits = { maxBuffer: 2 ** 28, timeout: (seconds + 1) * 1000 };
+      return (await execute("kubectl", [...flags, ...args, `--request-timeout=${seconds}s`], limits)).stdout;
+    } catch (error) {
+      const { code, stderr = "" } = error as { code?: unknown; stderr?: string };
+      if (code === "ENOENT")
+        throw new NoCluster("the cluster cannot be checked: kubectl is not on PATH", {
+          remedy: "install it: https://kubernetes.io/docs/tasks/tools",
+        });
+      throw new NoCluster("the cluster cannot be read", {
+        why: stderr.trim().split("\n").pop() || `kubectl got no answer within ${seconds} s`,
+        remedy: "check KUBECONFIG, and what `kubectl get nodes` says",
+      });
+    }
+  };
+  let configured: Promise<unknown> | undefined;
+  return async (...args) => {
+    // Without a kubeconfig, kubectl would call whatever listens on port 8080 of this machine.
+    if (!process.env.KUBERNETES_SERVICE_HOST) await (configured ??= run("config", "view", "--minify"));
+    return run(...args);
+  };
+}

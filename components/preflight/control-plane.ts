@@ -1,0 +1,133 @@
+import type { Settings } from "../../settings/schema";
+import type { KubeObject } from "../chart";
+import type { CloudArgs } from "../cloud";
+import { bytesOf } from "../infrastructure/resources";
+import type { Cluster } from "./cluster";
+import type { Finding } from "./finding";
+import {
+  hasLabels,
+  labelTexts,
+  lastingTaints,
+  nodeNames,
+  taintText,
+  temporaryObstacle,
+  tolerateRemedy,
+} from "./scheduling";
+
+/** Why a node cannot run the control plane. */
+interface Obstacle {
+  reason: string;
+  remedy: string;
+  isTemporary?: boolean;
+}
+
+/** MariaDB and RabbitMQ need a node per replica, and the scheduler must accept these nodes. */
+export function checkControlPlane(
+  { nodes, volumes = [] }: Pick<Cluster, "nodes" | "volumes">,
+  chosen: Required<CloudArgs>,
+): Finding[] {
+  const { settings, footprint } = chosen;
+  const needed = Math.max(
+    settings.database.replicas ?? footprint.database.replicas,
+    settings.queue.replicas ?? footprint.queue.replicas,
+  );
+  const obstacles = new Map(nodes.map((node) => [node, obstacleOf(node, chosen)]));
+  const usable = nodes.filter((node) => !obstacles.get(node));
+  const eligible = nodes.filter((node) => !obstacles.get(node) || obstacles.get(node)!.isTemporary);
+  const findings = eligible.length > 0 ? strandedVolumes(volumes, nodes, eligible) : [];
+  if (nodes.length < needed) findings.push(tooFewNodes(nodes.length, needed));
+  if (usable.length < Math.min(needed, nodes.length))
+    findings.push({
+      what:
+        `control-plane pods can be scheduled on ${usable.length} of ${nodes.length} nodes, and need ${needed}: ` +
+        reasonsOf(obstacles),
+      remedy: [...new Set([...obstacles.values()].flatMap((one) => one?.remedy ?? []))].join("; "),
+      blocks: severity(eligible.length, Math.min(needed, nodes.length), settings),
+    });
+  return findings;
+}
+
+const tooFewNodes = (count: number, needed: number): Finding => ({
+  what: `there ${count === 1 ? "is 1 node" : `are ${count} nodes`}, and ${needed} servers of database and queue each need one of their own`,
+  remedy: "add nodes; or, for trials, set genestack:footprint to aio",
+  blocks: "a first update",
+});
+
+function obstacleOf(node: KubeObject, { settings, footprint }: Required<CloudArgs>): Obstacle | undefined {
+  const { labels = {}, tolerations } = settings.nodes.controlPlane;
+  if (!hasLabels(node, labels))
+    return {
+      reason: `without the label ${labelTexts(labels).join(" and ")}`,
+      remedy: `kubectl label node NODE ${labelTexts(labels).join(" ")}`,
+    };
+  const taints = lastingTaints(node, tolerations);
+  if (taints.length > 0)
+    return {
+      reason: `tainted ${taints.map(taintText).join(" and ")}`,
+      remedy: tolerateRemedy("controlPlane", taints),
+    };
+  const memory = settings.database.memory ?? footprint.database.memory;
+  const allocatable: string | undefined = node.status?.allocatable?.memory;
+  if (allocatable !== undefined && bytesOf(allocatable) < bytesOf(memory))
+    return {
+      reason: `too small for MariaDB's ${memory} of memory`,
+      remedy: "use larger nodes, or lower genestack:database.memory",
+    };
+  const reason = temporaryObstacle(node, tolerations);
+  if (reason === undefined) return undefined;
+  const remedy = reason === "cordoned" ? "kubectl uncordon NODE" : "see `kubectl describe node NODE`";
+  return { reason, remedy, isTemporary: true };
+}
+
+function reasonsOf(obstacles: Map<KubeObject, Obstacle | undefined>): string {
+  const reasons = new Set([...obstacles.values()].flatMap((one) => one?.reason ?? []));
+  const nodesWith = (reason: string): KubeObject[] =>
+    [...obstacles.keys()].filter((node) => obstacles.get(node)?.reason === reason);
+  return [...reasons].map((reason) => `${reason} (${nodeNames(nodesWith(reason))})`).join("; ");
+}
+
+/**
+ * A running cloud can be updated while a node is under maintenance, but not into a placement that its database cannot
+ * restart in. Tolerations that come from patches are not evaluated, so those stacks are only warned.
+ */
+function severity(eligible: number, needed: number, { nodes, database }: Settings): Finding["blocks"] {
+  if (JSON.stringify(database.patches ?? []).includes("tolerations")) return "nothing";
+  const least = nodes.controlPlane.labels ? needed : 1;
+  return eligible < least ? "every update" : "a first update";
+}
+
+interface Term {
+  matchExpressions?: { key: string; operator: string; values?: string[] }[];
+}
+
+/** A pod whose node-local volume is on another node would stay Pending after its next restart. */
+function strandedVolumes(volumes: KubeObject[], nodes: KubeObject[], eligible: KubeObject[]): Finding[] {
+  const stranded = volumes.filter(
+    (volume) =>
+      volume.status?.phase === "Bound" &&
+      /^openstack(-monitoring)?$/.test(volume.spec.claimRef?.namespace ?? "") &&
+      nodes.some((node) => canMount(node, volume)) &&
+      !eligible.some((node) => canMount(node, volume)),
+  );
+  if (stranded.length === 0) return [];
+  const claims = stranded.map(({ spec }) => spec.claimRef.name as string).join(", ");
+  const holders = nodes.filter((node) => stranded.some((volume) => canMount(node, volume)));
+  return [
+    {
+      what: `the volumes ${claims} are bound to nodes that genestack:nodes.controlPlane excludes (${nodeNames(holders)})`,
+      remedy:
+        "give these nodes the control-plane labels and tolerate their taints, or move the volumes first",
+      blocks: "every update",
+    },
+  ];
+}
+
+/** Provisioners pin volumes with the operator In. */
+function canMount({ metadata: { labels = {} } }: KubeObject, { spec }: KubeObject): boolean {
+  const terms: Term[] = spec.nodeAffinity?.required?.nodeSelectorTerms ?? [{}];
+  return terms.some(({ matchExpressions = [] }) =>
+    matchExpressions.every(
+      ({ key, operator, values = [] }) => operator !== "In" || values.includes(labels[key] ?? ""),
+    ),
+  );
+}

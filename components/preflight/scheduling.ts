@@ -1,0 +1,66 @@
+import type { Toleration } from "../../settings/placement";
+import type { KubeObject } from "../chart";
+
+/* The scheduler's rules for labels and taints: https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/ */
+
+export type Labels = Record<string, string>;
+
+export interface Taint {
+  key: string;
+  value?: string;
+  effect: string;
+}
+
+export const hasLabels = ({ metadata: { labels = {} } }: KubeObject, wanted: Labels): boolean =>
+  Object.entries(wanted).every(([key, value]) => labels[key] === value);
+
+export function isReady({ status }: KubeObject): boolean {
+  const conditions: { type: string; status: string }[] = status?.conditions ?? [];
+  return !conditions.some(({ type, status }) => type === "Ready" && status !== "True");
+}
+
+/** Kubernetes sets these for a node's condition, and removes them again. */
+const isTemporary = ({ key }: Taint): boolean => /^node\.(cloudprovider\.)?kubernetes\.io\//.test(key);
+
+const tolerates = ({ key, operator, value = "", effect }: Toleration, taint: Taint): boolean =>
+  (effect === undefined || effect === taint.effect) &&
+  (key === undefined || key === taint.key) &&
+  (operator === "Exists" || value === (taint.value ?? ""));
+
+const untolerated = ({ spec }: KubeObject, tolerations: Toleration[]): Taint[] =>
+  ((spec?.taints ?? []) as Taint[]).filter(
+    (taint) => taint.effect !== "PreferNoSchedule" && !tolerations.some((one) => tolerates(one, taint)),
+  );
+
+/** Taints that keep such pods off a node until somebody removes or tolerates them. */
+export const lastingTaints = (node: KubeObject, tolerations: Toleration[]): Taint[] =>
+  untolerated(node, tolerations).filter((taint) => !isTemporary(taint));
+
+/** Why a node takes no new pods at the moment, such as `cordoned`; undefined where it does. */
+export function temporaryObstacle(node: KubeObject, tolerations: Toleration[]): string | undefined {
+  if (node.spec?.unschedulable) return "cordoned";
+  if (!isReady(node)) return "not ready";
+  const taint = untolerated(node, tolerations).find(isTemporary);
+  return taint && `tainted ${taintText(taint)}`;
+}
+
+/** As `kubectl taint` takes it. */
+export const taintText = ({ key, value, effect }: Taint): string =>
+  `${key}${value ? `=${value}` : ""}:${effect}`;
+
+export const labelTexts = (labels: Labels): string[] =>
+  Object.entries(labels).map(([key, value]) => `${key}=${value}`);
+
+/** The remedy for taints: tolerations to paste under a role of genestack:nodes. */
+export function tolerateRemedy(role: string, taints: Taint[]): string {
+  const entries = taints.map(({ key, value, effect }) =>
+    JSON.stringify(value ? { key, value, effect } : { key, operator: "Exists", effect }),
+  );
+  return `add ${[...new Set(entries)].join(", ")} to genestack:nodes.${role}.tolerations, or remove the taint`;
+}
+
+/** At most three names, so that a finding about 200 nodes stays one line. */
+export function nodeNames(nodes: KubeObject[]): string {
+  const names = nodes.slice(0, 3).map(({ metadata }) => metadata.name);
+  return names.join(", ") + (nodes.length > 3 ? ` and ${nodes.length - 3} more` : "");
+}
