@@ -155,20 +155,37 @@ function logPod(args: BackupsArgs, database: DatabaseAccess, keep: EnvValues[]):
   };
 }
 
+/** Created by the first container of the restore Job if the restore has already finished. */
+const finishedFile = `${work.path}/finished`;
+
+const unlessFinished = (command: string[]): string[] => [
+  "sh",
+  "-c",
+  `[ -e ${finishedFile} ] || exec "$@"`,
+  "sh",
+  ...command,
+];
+
 function restoreJob(args: BackupsArgs, database: DatabaseAccess, restore: Restore): PodValues {
-  const script = "restore-databases.sh";
+  const { mariadb, openstack } = args.images;
   const { point, services = [] } = restore;
+  const name = restoreName(restore);
+  const script = "restore-databases.sh";
+  const state = "restore-state.sh";
+  const fetch = pythonCommand("restore_points.py", "fetch", point, work.path, ...services);
+  const load = bashCommand(script, database.host, work.path, name, ...services);
+  const keysAndCache = pythonCommand("restore_points.py", "finish", work.path, ...args.cache.servers);
   return {
-    ...pod(args, database.root, [script, loader, "dump-databases.sh"]),
+    ...pod(args, database.root, [state, script, loader, "dump-databases.sh"]),
     // In the order of their names.
     init: {
-      "1-fetch": { command: pythonCommand("restore_points.py", "fetch", point, work.path, ...services) },
-      "2-load": {
-        image: args.images.mariadb,
-        command: bashCommand(script, database.host, work.path, restoreName(restore), ...services),
-      },
+      "0-check": { image: mariadb, command: bashCommand(state, "check", database.host, name, finishedFile) },
+      "1-fetch": { image: openstack, command: unlessFinished(fetch) },
+      "2-load": { image: mariadb, command: unlessFinished(load) },
+      "3-keys": { image: openstack, command: unlessFinished(keysAndCache) },
     },
-    command: pythonCommand("restore_points.py", "finish", work.path, ...args.cache.servers),
+    image: mariadb,
+    command: unlessFinished(bashCommand(state, "finish", database.host)),
     rules: secretRules(args, "get", "patch"),
     // There is always a way back.
     dependsOn: ["Job/before"],

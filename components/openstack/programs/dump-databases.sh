@@ -21,8 +21,9 @@ tables() {
 dump() {
   sql "SELECT table_schema, SUM(data_length + index_length) FROM information_schema.tables
     WHERE $own GROUP BY table_schema" >"$folder/databases.tsv"
-  # The restores that have ended; there is no such table before the first.
-  sql "SELECT name FROM genestack.restores" >"$folder/restores" 2>/dev/null || true
+  # The restores that have finished (see restore-state.sh). Either table may be missing.
+  pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
+  sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" >"$folder/restores" 2>/dev/null || true
   readarray -t names < <(cut --fields=1 "$folder/databases.tsv")
   [ ${#names[@]} -gt 0 ] || exit 0
 

@@ -18,10 +18,10 @@ drop replaced
 
 sql "CREATE DATABASE IF NOT EXISTS genestack;
   CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
-# A Job may run again, when the cloud has long had new data.
+# An earlier attempt may have swapped the tables and failed afterwards.
 ended=$(sql "SELECT ended FROM genestack.restores WHERE name = '$restore'")
 if [ -n "$ended" ]; then
-  echo "$restore ended at $ended, nothing to do"
+  echo "$restore: the databases were restored at $ended UTC"
   exit
 fi
 # As it was at the end of the log that belongs to it.
@@ -46,6 +46,11 @@ all=$(ending restored | while read -r new; do
   moves "$name" "${name}_replaced" </dev/null
   moves "$new" "$name" </dev/null
 done | paste --serial --delimiters=,)
+
+# Before the swap, so that the restore never looks finished without its keys. See restore-state.sh.
+sql "DROP TABLE IF EXISTS genestack.pending_restore;
+  CREATE TABLE genestack.pending_restore (name VARCHAR(255) PRIMARY KEY) ENGINE=InnoDB;
+  INSERT INTO genestack.pending_restore VALUES ('$restore')"
 
 # Transactions that are open would hold it up.
 end_others="FOR one IN (SELECT id FROM information_schema.processlist WHERE user NOT IN ('root', 'system user'))

@@ -55,7 +55,7 @@ test("who saves may read the databases, and who restores may write them", () => 
   assert.deepEqual(restore!.rules![0]!.resourceNames, ["keystone-fernet-keys"]);
   assert.deepEqual(restore!.dependsOn, ["Job/before"]);
   const alone = valuesOf({ restore: { point: "latest", services: ["glance"] } }).jobs!.restore!;
-  for (const { command } of Object.values(alone.init!)) assert.equal(command.at(-1), "glance");
+  for (const name of ["1-fetch", "2-load"]) assert.equal(alone.init![name]!.command.at(-1), "glance");
   assert.equal(valuesOf().jobs!.restore, undefined);
 });
 
