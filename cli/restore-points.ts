@@ -41,7 +41,7 @@ interface Container {
   command: string[];
 }
 interface JobSpec {
-  template: { metadata: object; spec: { initContainers?: [Container]; containers: [Container] } };
+  template: { metadata: object; spec: { initContainers?: Container[]; containers: [Container] } };
   [field: string]: unknown;
 }
 
@@ -75,7 +75,7 @@ export async function lossSince(schedule: CronJob, moment: string, services?: st
   const where = services ? ` in the databases of ${services.join(", ")}` : "";
   const loss = `What was written${where} after ${moment} goes, after it has been saved.`;
   const rows = await runJob(schedule, (pod) => {
-    const [dump] = pod.initContainers!;
+    const dump = pod.initContainers!.find(({ command }) => command[1]?.endsWith("/dump-databases.sh"))!;
     const [bash, script, , ...server] = dump.command;
     dump.command = [bash!, script!.replace(/[^/]+$/, "count-rows.sh"), moment, ...server];
     pod.containers = [dump];
@@ -93,7 +93,10 @@ export async function lossSince(schedule: CronJob, moment: string, services?: st
 
 type PodSpec = JobSpec["template"]["spec"];
 
-/** Runs a Job as the schedule would, changed a little, and returns what it wrote. */
+/**
+ * Runs a Job as the schedule would, changed a little, and returns what it wrote. The pod keeps the CronJob's nodeSelector and
+ * tolerations, and the labels that its NetworkPolicies select.
+ */
 async function runJob(schedule: CronJob, change: (pod: PodSpec) => void): Promise<string> {
   const spec = structuredClone(schedule.spec.jobTemplate.spec);
   change(spec.template.spec);

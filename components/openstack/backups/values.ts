@@ -1,5 +1,5 @@
 import type { BackupsArgs } from "../backups";
-import { keysPod } from "../keys";
+import { keysRules } from "../keys";
 import { PROGRAMS, programs, programText, pythonCommand } from "../program";
 import {
   type EnvValues,
@@ -96,7 +96,14 @@ function configuration({ cloud, releases, keys, target }: BackupsArgs): string {
 function keyJob({ target }: BackupsArgs): Record<string, PodValues> {
   const { made, secret, key } = encryptionKeyOf(target);
   if (!made) return {};
-  return { key: { ...keysPod("fill", secret, key, "{hex}"), volumes: { programs: programs("keys.py") } } };
+  const script = "backup_key.py";
+  return {
+    key: {
+      command: pythonCommand(script, secret, key),
+      rules: keysRules(secret),
+      volumes: { programs: programs(script) },
+    },
+  };
 }
 
 function savePod(
@@ -223,7 +230,11 @@ function pod({ target }: BackupsArgs, login: string | undefined, scripts: string
     volumes: {
       ...{ ...volumes, work },
       configuration: { path: "/etc/backup", files: [configurationFile] },
-      programs: programs("restore_points.py", ...scripts),
+      programs: programs(
+        "restore_points.py",
+        ...(login === undefined ? [] : ["wait-for-database.sh"]),
+        ...scripts,
+      ),
     },
     dependsOn: made ? ["Job/key"] : [],
   };

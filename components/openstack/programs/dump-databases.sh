@@ -4,6 +4,7 @@
 #   dump-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server
 set -euo pipefail
 folder=$1 server=("${@:2}")
+bash "${0%/*}/wait-for-database.sh" "${server[@]}"
 sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
 own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
   AND table_schema NOT REGEXP '_(restored|replaced)$'"

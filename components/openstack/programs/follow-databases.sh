@@ -8,6 +8,7 @@
 # the last look at the server.
 set -euo pipefail
 folder=$1 server=("${@:2}")
+bash "${0%/*}/wait-for-database.sh" "${server[@]}"
 sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
 now() { date --utc +%Y%m%dT%H%M%SZ; }
 # Which server it is, and the last transaction that its log had there.

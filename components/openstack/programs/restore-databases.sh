@@ -8,6 +8,7 @@
 # completes or takes back: whatever fails before leaves the cloud as it was.
 set -euo pipefail
 server=(--host="$1" --user=root) folder=$2 restore=$3
+bash "${0%/*}/wait-for-database.sh" "${server[@]}"
 sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
 ending() { sql "SELECT schema_name FROM information_schema.schemata WHERE schema_name REGEXP '_$1$'"; }
 drop() { ending "$1" | while read -r name; do sql "DROP DATABASE \`$name\`" </dev/null; done; }

@@ -9,6 +9,7 @@
 # holds for restores by versions that had only the first.
 set -euo pipefail
 action=$1 server=(--host="$2" --user=root)
+bash "${0%/*}/wait-for-database.sh" "${server[@]}"
 sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
 
 check() {

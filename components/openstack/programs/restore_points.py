@@ -34,13 +34,13 @@ import json
 import os
 import pathlib
 import shutil
-import socket
 import subprocess
 import sys
 import time
 import urllib.error
 from typing import BinaryIO, NoReturn
 
+import backup_retry
 import keys
 
 CONFIGURATION = "/etc/backup/backup.json"
@@ -83,9 +83,10 @@ class Bucket:
         import botocore.config
 
         # A name of its own for each bucket is more than most stores have.
-        settings = botocore.config.Config(s3={"addressing_style": "path"})
+        settings = botocore.config.Config(s3={"addressing_style": "path"}, connect_timeout=20)
         self.bucket = boto3.resource("s3", endpoint_url=endpoint, config=settings).Bucket(bucket)
         self.prefix = f"{folder}/"
+        backup_retry.object_store(endpoint, lambda: list(self.bucket.objects.filter(Prefix=self.prefix).page_size(1).limit(1)))
 
     def files(self, point: str = "") -> list[str]:
         found = self.bucket.objects.filter(Prefix=self.prefix + point)
@@ -282,7 +283,7 @@ def read_secrets() -> dict[str, dict[str, str]]:
 def read_secret(name: str) -> dict[str, str]:
     """As Kubernetes encodes it; empty where there is none."""
     try:
-        return keys.call(name).get("data") or {}
+        return backup_retry.kubernetes(lambda: keys.call(name)).get("data") or {}
     except urllib.error.HTTPError as error:
         if error.code != 404:
             raise
@@ -434,8 +435,7 @@ def check_use(point: str, manifest: dict, services: tuple[str, ...]) -> None:
 def finish(folder: str, *servers: str) -> None:
     put_keys(folder)
     for server in servers:
-        host, port = server.rsplit(":", 1)
-        with socket.create_connection((host, int(port)), timeout=30) as connection:
+        with backup_retry.memcached(server) as connection:
             connection.sendall(b"flush_all\r\n")
             print(f"{server}: {connection.recv(64).decode().strip()}")
 
@@ -456,7 +456,7 @@ def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
     """In a new cluster the Secrets are made meanwhile."""
     for _ in range(300):
         try:
-            return keys.read(name)
+            return backup_retry.kubernetes(lambda: keys.read(name))
         except urllib.error.HTTPError as error:
             if error.code != 404:
                 raise

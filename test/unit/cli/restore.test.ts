@@ -88,6 +88,28 @@ test("Backup runs the schedule's Job now, and list asks it for what there is", a
   assert.deepEqual(JSON.parse((await run("backup", "list", "--json")).out), [point]);
 });
 
+test("Every Job is scheduled like the CronJob's, and other init containers are not taken for the dump", async () => {
+  const placement = {
+    nodeSelector: { role: "control-plane" },
+    tolerations: [{ key: "dedicated", operator: "Exists" }],
+  };
+  const { spec: pod } = cronJob.spec.jobTemplate.spec.template;
+  const initContainers = [{ command: ["sh", "-c", "true"] }, ...pod.initContainers];
+  const template = { spec: { ...pod, ...placement, initContainers } };
+  writeFileSync(join(folder, "cronjob"), JSON.stringify({ spec: { jobTemplate: { spec: { template } } } }));
+  await run("backup");
+  await run("restore", "--drill");
+  await run("restore", "latest", "--stack", "aio", "--yes");
+  const jobs = calls().match(/\{"apiVersion":"batch\/v1".*\}/g)!;
+  // Backup, restore test, list, row count.
+  assert.equal(jobs.length, 4);
+  for (const job of jobs) {
+    const { nodeSelector, tolerations } = JSON.parse(job).spec.template.spec;
+    assert.deepEqual({ nodeSelector, tolerations }, placement);
+  }
+  assert.match(jobs[3]!, /"bash","\/programs\/count-rows\.sh"/);
+});
+
 test("What a failed Job says is the error", async () => {
   writeFileSync(join(folder, "status"), '{"status": {"conditions": [{"type": "Failed", "status": "True"}]}}');
   writeFileSync(join(folder, "logs"), "No space left on device\n");

@@ -84,6 +84,15 @@ test("changes are saved as they come, where that outlives the cluster", () => {
   assert.deepEqual(log!.dependsOn, ["Job/before", "Job/restore"]);
 });
 
+test("every pod that logs in to MariaDB mounts the script that waits for it", () => {
+  const { jobs, cronJobs, workloads } = valuesOf({
+    target: { type: "s3", ...bucket },
+    restore: { point: "latest" },
+  });
+  for (const pod of [jobs!.before!, jobs!.restore!, cronJobs!.points!, workloads.log!])
+    assert.ok(pod.volumes!.programs!.files!.includes("wait-for-database.sh"));
+});
+
 async function made(over: Partial<BackupsArgs>, log?: boolean) {
   let backups: Backups;
   const recording = await record(
