@@ -38,10 +38,15 @@ dump() {
 
 # The transaction keeps rows as they were, and not tables: one that an update changes meanwhile is written as it is later, and the
 # log would change it once more.
-known=
+# Such a change can also make the dump fail, so a failure counts only if the schema stayed the same.
+known='' status=0
 while true; do
   current=$(tables)
-  [ "$current" != "$known" ] || break
+  [ "$current" != "$known" ] || exit "$status"
   known=$current
-  dump
+  # Not `dump || status=$?`, which would turn errexit off inside the function.
+  set +e
+  (set -e && dump)
+  status=$?
+  set -e
 done

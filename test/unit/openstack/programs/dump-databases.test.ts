@@ -11,7 +11,7 @@ import { programs } from "./python";
  *
  * @returns how often it dumped, and its exit code; -1 changes for a server that does not answer
  */
-async function dumps(changes: number): Promise<{ count: number; code: number }> {
+async function dumps(changes: number, failures = 0): Promise<{ count: number; code: number }> {
   const folder = mkdtempSync(join(tmpdir(), "genestack-dump-"));
   try {
     const bin = join(folder, "bin");
@@ -30,7 +30,7 @@ case "$*" in
   *log_bin*) echo 0 ;;
 esac`,
     );
-    stub("mariadb-dump", "echo dump >>dumps");
+    stub("mariadb-dump", `echo dump >>dumps; [ "$(wc -l <dumps)" -gt ${failures} ]`);
     stub("zstd", "cat >/dev/null");
     const { code } = await attempt("bash", [join(programs, "dump-databases.sh"), folder, "--host=database"], {
       env: { PATH: `${bin}:${process.env.PATH}` },
@@ -45,6 +45,12 @@ test("Databases are dumped once, and again where an update has changed tables me
   assert.deepEqual(await dumps(0), { count: 1, code: 0 });
   assert.deepEqual(await dumps(1), { count: 2, code: 0 });
   assert.deepEqual(await dumps(2), { count: 3, code: 0 });
+});
+
+test("A failed dump is repeated if the schema changed meanwhile, and is an error otherwise", async () => {
+  assert.deepEqual(await dumps(1, 1), { count: 2, code: 0 });
+  assert.deepEqual(await dumps(0, 1), { count: 1, code: 1 });
+  assert.deepEqual(await dumps(1, 2), { count: 2, code: 1 });
 });
 
 test("A server that does not answer is an error, and not an empty copy", async () => {
