@@ -8,6 +8,7 @@
 # completes or takes back: whatever fails before leaves the cloud as it was.
 set -euo pipefail
 server=(--host="$1" --user=root) folder=$2 restore=$3
+bash "${0%/*}/wait-for-database.sh" "${server[@]}"
 sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
 ending() { sql "SELECT schema_name FROM information_schema.schemata WHERE schema_name REGEXP '_$1$'"; }
 drop() { ending "$1" | while read -r name; do sql "DROP DATABASE \`$name\`" </dev/null; done; }
@@ -18,10 +19,10 @@ drop replaced
 
 sql "CREATE DATABASE IF NOT EXISTS genestack;
   CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
-# A Job may run again, when the cloud has long had new data.
+# An earlier attempt may have swapped the tables and failed afterwards.
 ended=$(sql "SELECT ended FROM genestack.restores WHERE name = '$restore'")
 if [ -n "$ended" ]; then
-  echo "$restore ended at $ended, nothing to do"
+  echo "$restore: the databases were restored at $ended UTC"
   exit
 fi
 # As it was at the end of the log that belongs to it.
@@ -46,6 +47,11 @@ all=$(ending restored | while read -r new; do
   moves "$name" "${name}_replaced" </dev/null
   moves "$new" "$name" </dev/null
 done | paste --serial --delimiters=,)
+
+# Before the swap, so that the restore never looks finished without its keys. See restore-state.sh.
+sql "DROP TABLE IF EXISTS genestack.pending_restore;
+  CREATE TABLE genestack.pending_restore (name VARCHAR(255) PRIMARY KEY) ENGINE=InnoDB;
+  INSERT INTO genestack.pending_restore VALUES ('$restore')"
 
 # Transactions that are open would hold it up.
 end_others="FOR one IN (SELECT id FROM information_schema.processlist WHERE user NOT IN ('root', 'system user'))
