@@ -1,10 +1,11 @@
-import { existsSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { UserError } from "../components/error";
 import { versions } from "../releases/versions";
 import { cached, hashOf } from "./cache";
 import { installPackages, uvFile } from "./images/uv";
 import { requirements } from "./paths";
+import { run } from "./run";
 
 /** Services whose plugin of the command is not python-<service>client, or that need none. */
 const plugins: Record<string, string[]> = {
@@ -30,10 +31,25 @@ export async function hostClient(): Promise<string> {
     "openstack-client",
     hashOf({ texts: packages, paths: [lock, __filename, uvFile] }),
     "install the OpenStack client",
-    (draft) => installPackages(join(draft, "venv"), ["--constraints", lock, ...packages]),
+    async (draft) => {
+      const venv = join(draft, "venv");
+      await installPackages(venv, ["--constraints", lock, ...packages]);
+      await silencePkgResources(venv);
+    },
   );
   const bin = join(folder, "venv", "bin");
   if (!existsSync(join(bin, "openstack")))
     throw new UserError("the OpenStack client is missing", { remedy: "make distclean" });
   return bin;
+}
+
+/**
+ * Client plugins import pkg_resources, which prints a deprecation warning. Python runs a .pth file at startup, so the
+ * filter applies to this virtual environment only; PYTHONWARNINGS would affect every program in the user's shell.
+ */
+async function silencePkgResources(venv: string): Promise<void> {
+  const where = "import sysconfig; print(sysconfig.get_path('purelib'))";
+  const sitePackages = (await run(join(venv, "bin", "python"), ["-c", where])).trim();
+  const filter = "import warnings; warnings.filterwarnings('ignore', 'pkg_resources is deprecated')\n";
+  writeFileSync(join(sitePackages, "silence-pkg-resources.pth"), filter);
 }
