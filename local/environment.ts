@@ -5,7 +5,7 @@ import { UserError } from "../components/error";
 import { trustVariables } from "./authorities";
 import { hostClient } from "./client";
 import { kubeconfig } from "./kubeconfig";
-import { clusterNodes } from "./node/node";
+import { clusterNodes, type Node } from "./node/node";
 import { bin, project, state } from "./paths";
 import { installPulumi } from "./pulumi";
 
@@ -48,15 +48,25 @@ export async function environment(
     // A third of the time that Pulumi takes to write its state goes to collecting garbage, at Go's default of 100.
     GOGC: "400",
     // An empty value counts as well: that of a shell for another cluster does not stay.
-    GENESTACK_OVERLAY: nodes.some(({ isolated }) => isolated)
-      ? process.env.GENESTACK_OVERLAY || overlays
-      : "",
+    GENESTACK_OVERLAY: overlayFor(nodes, process.env.GENESTACK_OVERLAY),
     KUBECONFIG: kubeconfigOf(cluster),
     OS_CLIENT_CONFIG_FILE: cloudsFile,
     OS_CLOUD: "genestack",
     ...trustVariables(),
     PATH: [pulumi.bin, bin, join(project, "cli"), await hostClient(), process.env.PATH].join(":"),
   };
+}
+
+/**
+ * The value of GENESTACK_OVERLAY for a cluster.
+ *
+ * @param nodes of the local cluster; none for another cluster
+ * @param inherited the caller's value, which may come from the .genestack/env of an earlier cluster or another checkout
+ */
+export function overlayFor(nodes: Node[], inherited = ""): string {
+  if (nodes.some(({ isolated }) => isolated)) return inherited || overlays;
+  const isForSeveralNodes = /(^|\/)local\/stacks(\/|$)/.test(inherited);
+  return nodes.length === 0 || isForSeveralNodes ? "" : inherited;
 }
 
 /** The kubeconfig of a cluster; that there is none for the current one is an error. */
