@@ -6,7 +6,7 @@ set -eu
 
 packages="ca-certificates python3-venv tar"
 case $1 in
-  node) packages="$packages conntrack containerd containernetworking-plugins docker-registry e2fsprogs iproute2 iptables
+  node) packages="$packages conntrack containerd containernetworking-plugins docker-registry e2fsprogs iproute2 ipset iptables
 iputils-ping mmdebstrap nftables openssh-client openssl procps runc skopeo socat" ;;
   packages) packages="$packages gcc libc6-dev python3-dev" ;;
   browser) packages="$packages chromium-headless-shell fonts-liberation libnss3-tools" ;;

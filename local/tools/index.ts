@@ -34,6 +34,7 @@ const kubePrograms = [
 ];
 
 const coredns: GoProgram = { name: "coredns", module: "local/go/kubernetes", package: "./coredns" };
+const networkPolicy: GoProgram = { name: "network-policy", module: "local/go/network-policy", package: "." };
 const pause: GoProgram = { name: "pause", module: "local/go/kubernetes", package: "./pause" };
 
 /** Without these it takes itself for a development version, and the cluster for Kubernetes 1.20. */
@@ -66,6 +67,7 @@ export async function installTools(nodes: Node[]): Promise<void> {
   const path = await buildGo(kube);
   for (const name of kubePrograms) link(name, path);
   link("coredns", await buildGo(coredns));
+  link(networkPolicy.name, await buildGo(networkPolicy));
   link("helm", await buildHelm());
   if (nodes.some(({ isolated }) => isolated)) link(objectStore.name, await buildGo(objectStore));
 }
