@@ -2,6 +2,7 @@
 STACK ?= aio
 CLUSTER ?= local
 NODES ?=
+CLUSTER_DOMAIN ?=
 LEVELS ?=
 export TESTS ?=
 export MINUTES ?=
@@ -14,8 +15,8 @@ export NODE_EXTRA_CA_CERTS := $(or $(wildcard $(CURDIR)/.genestack/authorities.c
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 14
 
-up: node_modules/.ready ## start the local cluster and run pulumi up on it; STACK=aio, NODES=1 (3 for base), CLUSTER=local|current
-	@$(local) up --stack $(STACK) --cluster $(CLUSTER) $(if $(NODES),--nodes $(NODES))
+up: node_modules/.ready ## start the local cluster and run pulumi up on it; STACK=aio, NODES=1 (3 for base), CLUSTER=local|current, CLUSTER_DOMAIN=cluster.local
+	@$(local) up --stack $(STACK) --cluster $(CLUSTER) $(if $(NODES),--nodes $(NODES)) $(if $(CLUSTER_DOMAIN),--cluster-domain="$(CLUSTER_DOMAIN)")
 
 down: node_modules/.ready ## stop the local cluster: no process, mount, interface or rule stays; the data does
 	@$(local) down

@@ -16,7 +16,7 @@ import { test } from "./test";
 import { prepareTools, up, type UpOptions } from "./up";
 
 const usage = `usage: node --import tsx local/main.ts COMMAND
-  up [--stack aio|base] [--cluster local|current] [--nodes 1..${maximumNodes}]
+  up [--stack aio|base] [--cluster local|current] [--nodes 1..${maximumNodes}] [--cluster-domain DOMAIN]
   down | destroy | distclean | status | tools | charts
   bench [--stack aio|base]
   test [lint|unit|services|golden|plugins|catalogue|conformance|e2e ...]
@@ -58,19 +58,24 @@ function upOptions(args: string[]): UpOptions {
       stack: { type: "string", default: "aio" },
       cluster: { type: "string", default: "local" },
       nodes: { type: "string" },
+      "cluster-domain": { type: "string" },
     },
   });
   if (values.cluster !== "local" && values.cluster !== "current")
     throw new UserError(`unknown cluster "${values.cluster}"`, {
       remedy: "CLUSTER=local or CLUSTER=current",
     });
-  const { stack, cluster, nodes } = values;
-  if (nodes === undefined) return { stack, cluster };
+  const { stack, cluster, nodes, "cluster-domain": clusterDomain } = values;
+  if (clusterDomain !== undefined && cluster !== "local")
+    throw new UserError("CLUSTER_DOMAIN is for the local cluster", {
+      remedy: "omit CLUSTER_DOMAIN or CLUSTER",
+    });
+  if (nodes === undefined) return { stack, cluster, clusterDomain };
   if (cluster !== "local")
     throw new UserError("NODES is for the local cluster", { remedy: "leave NODES or CLUSTER out" });
   if (!/^\d$/.test(nodes) || Number(nodes) < 1 || Number(nodes) > maximumNodes)
     throw new UserError(`NODES=${nodes}`, { remedy: `a number from 1 to ${maximumNodes}` });
-  return { stack, cluster, nodes: Number(nodes) };
+  return { stack, cluster, clusterDomain, nodes: Number(nodes) };
 }
 
 async function main([name = "--help", ...args]: string[]): Promise<void> {

@@ -13,6 +13,7 @@ import { hasFakeDriver, leaveFakeDriver, renewOpenvswitch } from "./fake-servers
 import { hasServers, howServersRun, prepareFirstServer } from "./first-server";
 import { buildImages } from "./images";
 import { startCluster } from "./node";
+import { type ClusterOptions, keptOptions, optionsToStart } from "./node/cluster-options";
 import { leadNames } from "./node/names";
 import { leastNodes, type Node, nodeCount, nodesOf, nodesToStart } from "./node/node";
 import { refuseOwnLibvirt, refuseUnmetNeeds } from "./node-features";
@@ -45,7 +46,7 @@ export async function prepareTools(
 }
 
 /** What `make up` is told. */
-export interface UpOptions {
+export interface UpOptions extends Partial<ClusterOptions> {
   stack: string;
   cluster: Cluster;
   /** Of the local cluster. Default: as many as it has, or as the stack needs. */
@@ -59,13 +60,8 @@ export function up(options: UpOptions): Promise<void> {
   return exclusively("make up", async () => {
     const start = Date.now();
     const local = options.cluster === "local";
-    const nodes = local ? nodesOf(nodesToStart(options.nodes, nodeCount(), leastNodes(options.stack))) : [];
-    const env = await prepareTools(options.cluster, nodes);
-    if (options.overlay) env.GENESTACK_OVERLAY = options.overlay;
+    const { nodes, env, settings } = await prepareCluster(options);
     const stack = { name: options.stack, env };
-    await prepareStack(stack);
-    const settings = await stackSettings(stack);
-    if (local) await startLocalCluster(nodes, settings);
     const wasFake = local && hasServers(settings) && (await hasFakeDriver(env));
     if (wasFake) await leaveFakeDriver(nodes, env);
     console.log(`  pulumi up --stack ${stack.name}`);
@@ -85,11 +81,40 @@ export function up(options: UpOptions): Promise<void> {
   });
 }
 
+/**
+ * Does what `make up` does before `pulumi up`: builds the tools and the stack's images, and starts the cluster.
+ *
+ * @returns the environment in which to run pulumi and kubectl
+ */
+export function startFor(options: UpOptions): Promise<Record<string, string>> {
+  return exclusively("make up", async () => (await prepareCluster(options)).env);
+}
+
+interface PreparedCluster {
+  /** Empty unless the cluster is the local one. */
+  nodes: Node[];
+  env: Record<string, string>;
+  settings: Settings;
+}
+
+async function prepareCluster(options: UpOptions): Promise<PreparedCluster> {
+  const local = options.cluster === "local";
+  const nodes = local ? nodesOf(nodesToStart(options.nodes, nodeCount(), leastNodes(options.stack))) : [];
+  const clusterOptions = local ? optionsToStart(options, keptOptions(), nodes.length) : undefined;
+  const env = await prepareTools(options.cluster, nodes);
+  if (options.overlay) env.GENESTACK_OVERLAY = options.overlay;
+  const stack = { name: options.stack, env };
+  await prepareStack(stack);
+  const settings = await stackSettings(stack);
+  if (clusterOptions) await startLocalCluster(nodes, settings, clusterOptions);
+  return { nodes, env, settings };
+}
+
 /** Nodes that can run what the settings ask for, with the images for it. */
-async function startLocalCluster(nodes: Node[], settings: Settings): Promise<void> {
+async function startLocalCluster(nodes: Node[], settings: Settings, options: ClusterOptions): Promise<void> {
   await refuseUnmetNeeds(nodeNeeds(settings, footprints[settings.footprint]));
   if (hasServers(settings)) refuseOwnLibvirt();
-  await startCluster(await buildImages(imagesOf(settings)), nodes);
+  await startCluster(await buildImages(imagesOf(settings)), nodes, options);
   // Also those of services that `pulumi up` may add.
   await leadNames(settings.gateway ? hostsOf({ ...settings, services: serviceNames }) : []);
   if (hasServers(settings)) console.log(`  ${howServersRun()}`);

@@ -69,7 +69,7 @@ export const cniConfig = (node: Node): string =>
  *
  * @param others bytes of the machine's memory that are for other nodes
  */
-export const kubeletConfig = (node: Node, others = 0): string =>
+export const kubeletConfig = (node: Node, others = 0, clusterDomain = "cluster.local"): string =>
   stringify({
     apiVersion: "kubelet.config.k8s.io/v1beta1",
     kind: "KubeletConfiguration",
@@ -89,7 +89,7 @@ export const kubeletConfig = (node: Node, others = 0): string =>
     failCgroupV1: false,
     failSwapOn: false,
     clusterDNS: [network.dns],
-    clusterDomain: "cluster.local",
+    clusterDomain,
     containerRuntimeEndpoint: `unix://${node.socket}`,
     // The machine's resolver is not for pods: their traffic stays in the cluster.
     resolvConf: join(node.folder, "resolv.conf"),
@@ -129,12 +129,12 @@ export const proxyConfig = ({ address, pods }: Pick<Node, "address" | "pods">): 
   });
 
 /** Names that pods find: those of the cluster, of its nodes and, in a file, those of the cloud (local/names.ts). */
-export const corefile = (): string => `cluster.local:53 in-addr.arpa:53 ip6.arpa:53 {
+export const corefile = (clusterDomain: string): string => `${clusterDomain}:53 in-addr.arpa:53 ip6.arpa:53 {
   bind ${network.dns}
   errors
   health 127.0.0.1:18080
   cache 5
-  kubernetes cluster.local in-addr.arpa ip6.arpa {
+  kubernetes ${clusterDomain} in-addr.arpa ip6.arpa {
     endpoint ${apiServer()}
     kubeconfig ${join(pki, "admin.kubeconfig")} genestack
     pods insecure

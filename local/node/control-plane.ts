@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { bin } from "../paths";
 import { attempt } from "../run";
 import { kubeconfig } from "../kubeconfig";
+import { clusterOptions } from "./cluster-options";
 import { clusterFolder, network } from "./node";
 import { pki } from "./pki";
 import { ready, startProcess } from "./process";
@@ -49,7 +50,7 @@ const apiServerFlags = () =>
     "tls-cert-file": join(pki, "apiserver.crt"),
     "tls-private-key-file": join(pki, "apiserver.key"),
     "client-ca-file": join(pki, "ca.crt"),
-    "service-account-issuer": "https://kubernetes.default.svc.cluster.local",
+    "service-account-issuer": `https://kubernetes.default.svc.${clusterOptions().clusterDomain}`,
     "service-account-key-file": join(pki, "service-accounts.pub"),
     "service-account-signing-key-file": join(pki, "service-accounts.key"),
     "authorization-mode": "Node,RBAC",

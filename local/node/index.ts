@@ -3,6 +3,7 @@ import { logs } from "../paths";
 import { step } from "../progress";
 import { attempt } from "../run";
 import type { ImageArchive } from "../images";
+import { clusterOptions, keepOptions } from "./cluster-options";
 import { startControlPlane } from "./control-plane";
 import { attachDisk, isFilled } from "./disk";
 import { makeBridge } from "./network";
@@ -22,12 +23,17 @@ import { startWorker } from "./worker";
  * Starts the cluster with its nodes, or what is missing of it; waits until they take pods, and after a stop until
  * those that they had run again.
  */
-export async function startCluster(images: ImageArchive[], nodes = clusterNodes()): Promise<void> {
+export async function startCluster(
+  images: ImageArchive[],
+  nodes = clusterNodes(),
+  options = clusterOptions(),
+): Promise<void> {
   const stopped = !clusterRuns();
   const isolated = nodes.some((node) => node.isolated);
   const start = Date.now();
   const abandoned = claimMachine();
   await step("start the cluster", async () => {
+    keepOptions(options);
     for (const folder of [logs, ...nodes.map(({ folder }) => folder)]) mkdirSync(folder, { recursive: true });
     // After a kill or a reboot, rules and mounts of the dead may be left: no process of ours runs, so all of it goes.
     if (stopped) await stopAll(nodes);
@@ -36,7 +42,7 @@ export async function startCluster(images: ImageArchive[], nodes = clusterNodes(
     // Before the provisioner, whose folders it would hide, and before the nodes, which see what is mounted by then.
     for (const node of nodes) await attachDisk(node);
     for (const node of nodes) if (!node.isolated) await shareFolders(node, !stopped);
-    await makePki(nodes);
+    await makePki(nodes, options.clusterDomain);
     await Promise.all([startRegistry(), startControlPlane(isolated)]);
     if (isolated) startNodePorts();
     await Promise.all([startServices(isolated), ...nodes.map((node) => startWorker(node, nodes))]);

@@ -4,6 +4,7 @@ import { UserError } from "../../components/error";
 import { bin } from "../paths";
 import { attempt, run } from "../run";
 import { makeCgroups, podProcesses } from "./cgroups";
+import { clusterOptions } from "./cluster-options";
 import { network, type Node } from "./node";
 import { kill, pidOf, processesOf, ready, sleep, startProcess } from "./process";
 
@@ -35,19 +36,33 @@ export const ownFolders = [
   "/var/log/libvirt",
 ];
 
+const isInEtc = (folder: string): boolean => folder.startsWith("/etc/");
+
+/** Makes /etc read-only in the current mount namespace only. */
+export const readOnlyEtcScript = [
+  // Empty mount points of earlier clusters would let a hostPath volume succeed that fails on Talos.
+  `rmdir ${ownFolders.filter(isInEtc).join(" ")} 2>/dev/null || true`,
+  // Recursive: in a container, /etc/hosts is a mount of its own.
+  "mount --rbind /etc /etc",
+  `for target in $(awk '$5 ~ "^/etc(/|$)" { print $5 }' /proc/self/mountinfo); do`,
+  `  mount -o remount,bind,ro "$target"`,
+  "done",
+];
+
 /**
  * What the first process of a node does before it becomes the one that holds the namespaces. Arguments: folder of the
  * node, a process in the machine's network, the executable to become.
  */
-export const bootScript = (node: Node, nodes: Node[]): string =>
+export const bootScript = (node: Node, nodes: Node[], readOnlyEtc = false): string =>
   [
     // The node sees what is mounted on the machine, and the machine nothing of what is on the node; pods share.
     "mount --make-rshared /",
     `rm -rf "$1/containerd/state" "$1/cni-addresses" "$1/own/run"`,
-    `for folder in ${ownFolders.join(" ")}; do`,
+    `for folder in ${ownFolders.filter((folder) => !(readOnlyEtc && isInEtc(folder))).join(" ")}; do`,
     `  mkdir -p "$folder" "$1/own$folder"`,
     `  mount --bind "$1/own$folder" "$folder"`,
     "done",
+    ...(readOnlyEtc ? readOnlyEtcScript : []),
     `hostname ${node.name}`,
     `ip link add eth0 type veth peer name ${node.name} netns "$2"`,
     "ip link set lo up",
@@ -70,7 +85,7 @@ export async function boot(node: Node, nodes: Node[]): Promise<void> {
     await cutPower(node);
     makeCgroups(node);
     const namespaces = ["--net", "--mount", "--uts", "--propagation", "slave"];
-    const script = ["sh", "-euc", bootScript(node, nodes), node.name];
+    const script = ["sh", "-euc", bootScript(node, nodes, clusterOptions().readOnlyEtc), node.name];
     const args = [node.folder, String(process.pid), join(bin, "pause")];
     startProcess(node.name, "unshare", [...namespaces, ...script, ...args]);
     await ready(node.name, 30, async () => executableOf(pidOf(node.name)!) === "pause");

@@ -17,12 +17,12 @@ interface Certificate {
 }
 
 /** Those of the control plane, and two for the kubelet of each node: to be asked, and to ask. */
-export function certificates(nodes: Node[]): Certificate[] {
+export function certificates(nodes: Node[], clusterDomain = "cluster.local"): Certificate[] {
   const cluster = [
     "kubernetes",
     "kubernetes.default",
     "kubernetes.default.svc",
-    "kubernetes.default.svc.cluster.local",
+    `kubernetes.default.svc.${clusterDomain}`,
   ];
   const apiServerNames = [...cluster, "localhost"].map((name) => `DNS:${name}`);
   const addresses = ["127.0.0.1", network.machine, network.kubernetes].map((address) => `IP:${address}`);
@@ -60,19 +60,34 @@ const ofKubelet = ({ name, address }: Node): Certificate[] => [
 ];
 
 /** Makes the authority, the certificates and the kubeconfigs once, whole or not at all. */
-export async function makePki(nodes: Node[]): Promise<void> {
+export async function makePki(nodes: Node[], clusterDomain: string): Promise<void> {
   if (!existsSync(pki)) {
     const draft = `${pki}.new`;
     rmSync(draft, { recursive: true, force: true });
     mkdirSync(draft, { recursive: true, mode: 0o700 });
     await makeAuthority(draft);
-    for (const certificate of certificates(nodes)) await sign(draft, certificate);
+    for (const certificate of certificates(nodes, clusterDomain)) await sign(draft, certificate);
     const kubelets = nodes.map(({ name }) => `kubelet-${name}`);
     for (const name of ["admin", "controller-manager", "scheduler", "proxy", ...kubelets])
       writeKubeconfig(draft, name, join(draft, `${name}.kubeconfig`));
     renameSync(draft, pki);
   }
   writeKubeconfig(pki, "admin", kubeconfig);
+  await issuePolicyKubeconfigs(nodes);
+}
+
+/** Kubernetes user of the NetworkPolicy controllers. */
+export const policyUser = "genestack:network-policy";
+
+/** It lies in the node's folder, because a node's processes are found by that folder in their arguments. */
+export const policyKubeconfig = (node: Node): string => join(node.folder, "network-policy.kubeconfig");
+
+/** Separate from the other certificates, so that existing clusters get this one too. */
+async function issuePolicyKubeconfigs(nodes: Node[]): Promise<void> {
+  const missing = nodes.map(policyKubeconfig).filter((file) => !existsSync(file));
+  if (missing.length === 0) return;
+  await sign(pki, { name: "network-policy", subject: `/CN=${policyUser}`, usage: "clientAuth" });
+  for (const file of missing) writeKubeconfig(pki, "network-policy", file);
 }
 
 const openssl = (cwd: string, ...args: string[]) => run("openssl", args, { cwd });

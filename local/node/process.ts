@@ -27,7 +27,7 @@ export const processNames = (): string[] => (existsSync(pids) ? readdirSync(pids
 
 /** What a cluster consists of, by the names of its executables. */
 const EXECUTABLES =
-  /^(kube|coredns|object-store|docker-registry|containerd|containerd-shim-runc-v2|runc|pause)( \(deleted\))?$/;
+  /^(kube|coredns|network-policy|object-store|docker-registry|containerd|containerd-shim-runc-v2|runc|pause)( \(deleted\))?$/;
 
 /** Servers, whose arguments are of no cluster, but who see the files of a container. */
 const SERVERS = /^qemu-system-/;

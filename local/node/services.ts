@@ -3,7 +3,9 @@ import { stringify } from "yaml";
 import { kubeconfig } from "../kubeconfig";
 import { bin } from "../paths";
 import { run } from "../run";
+import { clusterOptions } from "./cluster-options";
 import { corefile, proxyConfig, put } from "./configuration";
+import { policyRbac } from "./network-policy";
 import { clusterFolder, network } from "./node";
 import { startObjectStore } from "./object-store";
 import { pki } from "./pki";
@@ -16,7 +18,8 @@ import { startProcess } from "./process";
  */
 export async function startServices(isolated: boolean): Promise<void> {
   const admin = join(pki, "admin.kubeconfig");
-  startProcess("coredns", join(bin, "coredns"), ["-conf", put(join(clusterFolder, "Corefile"), corefile())]);
+  const dns = corefile(clusterOptions().clusterDomain);
+  startProcess("coredns", join(bin, "coredns"), ["-conf", put(join(clusterFolder, "Corefile"), dns)]);
   startProcess("volume-provisioner", join(bin, "volume-provisioner"), [
     `--kubeconfig=${admin}`,
     `--cluster=${clusterFolder}`,
@@ -37,7 +40,7 @@ export async function startServices(isolated: boolean): Promise<void> {
     "--kubelet-preferred-address-types=InternalIP",
     "--metric-resolution=15s",
   ]);
-  await apply(objects);
+  await apply([...policyRbac, dnsConfigMap(dns), ...objects]);
   // Under the name of Pulumi's manager: an object of another's it would not take over.
   if (isolated) await apply(await startObjectStore(), "pulumi-kubernetes");
 }
@@ -60,6 +63,14 @@ export function startNodePorts(): void {
     "--hostname-override=genestack",
   ]);
 }
+
+/** Where kubeadm publishes the Corefile, and clients look for the cluster domain. CoreDNS does not read this copy. */
+const dnsConfigMap = (Corefile: string): object => ({
+  apiVersion: "v1",
+  kind: "ConfigMap",
+  metadata: { name: "coredns", namespace: "kube-system" },
+  data: { Corefile },
+});
 
 const objects: object[] = [
   {

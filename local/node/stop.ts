@@ -6,6 +6,7 @@ import { podProcesses, removeCgroups } from "./cgroups";
 import { ctrOn } from "./ctr";
 import { forgetNames } from "./names";
 import { removeNetwork } from "./network";
+import { removePolicySets } from "./network-policy";
 import { clusterFolder, type Node, processName } from "./node";
 import { kill, processesOf, processNames, sleep, stopProcess } from "./process";
 import { stopServers } from "./servers";
@@ -16,7 +17,7 @@ export async function stopAll(nodes: Node[]): Promise<void> {
   const ofNodes = (...programs: string[]) =>
     Promise.all(nodes.map((node) => inTurn(programs.map((program) => processName(node, program)))));
   await stopProcess("metrics-server");
-  await ofNodes("kubelet", "kube-proxy");
+  await ofNodes("kubelet", "kube-proxy", "network-policy");
   await inTurn(["coredns", "volume-provisioner", "load-balancer"]);
   await Promise.all(nodes.map(stopServers));
   await Promise.all(nodes.map(stopPods));
@@ -71,12 +72,13 @@ export async function removeLeftovers(cluster = clusterFolder): Promise<void> {
   await removeNetwork();
   for (const family of ["ip", "ip6"]) await attempt("nft", ["delete", "table", family, "kube-proxy"]);
   await removeRules();
+  await removePolicySets();
   await removeCgroups();
   removeFiles(cluster);
 }
 
-/** Rules of the CNI plugins and of the kubelet, which nobody removes when a pod is not taken down through CNI. */
-async function removeRules(): Promise<void> {
+/** Rules of the CNI plugins, the kubelet and the NetworkPolicy controller, which outlive them. */
+export async function removeRules(): Promise<void> {
   for (const program of ["iptables", "ip6tables"])
     for (const table of ["nat", "mangle", "filter"]) {
       const rules = (await attempt(`${program}-save`, ["-t", table])).stdout;

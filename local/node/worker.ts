@@ -6,10 +6,12 @@ import { kubeconfig } from "../kubeconfig";
 import { bin } from "../paths";
 import { attempt } from "../run";
 import { textOf } from "../text";
+import { clusterOptions } from "./cluster-options";
 import { cniConfig, containerdConfig, kubeletConfig, proxyConfig, put } from "./configuration";
 import { answersKubelets } from "./cri";
 import { volumesOf } from "./disk";
 import { boot, onNode } from "./namespaces";
+import { startNetworkPolicy } from "./network-policy";
 import { type Node, processName } from "./node";
 import { pki } from "./pki";
 import { isSince } from "./pods";
@@ -36,7 +38,7 @@ export async function startWorker(node: Node, nodes: Node[]): Promise<void> {
   const before = pidOf(processName(node, "kubelet")) === undefined ? Date.now() : 0;
   const others = (totalmem() * (nodes.length - 1)) / nodes.length;
   start("kubelet", join(bin, "kubelet"), [
-    `--config=${file("kubelet.yaml", kubeletConfig(node, others))}`,
+    `--config=${file("kubelet.yaml", kubeletConfig(node, others, clusterOptions().clusterDomain))}`,
     `--kubeconfig=${join(pki, `kubelet-${node.name}.kubeconfig`)}`,
     `--hostname-override=${node.name}`,
     `--node-ip=${node.address}`,
@@ -46,6 +48,7 @@ export async function startWorker(node: Node, nodes: Node[]): Promise<void> {
   const proxy = file("proxy.yaml", proxyConfig(node));
   start("kube-proxy", join(bin, "kube-proxy"), [`--config=${proxy}`, `--hostname-override=${node.name}`]);
   await ready(processName(node, "kubelet"), 180, () => takesPods(node, before));
+  await startNetworkPolicy(node);
 }
 
 /** Whether the kubelet has said since then that the node is ready; the API server remembers what it said before. */

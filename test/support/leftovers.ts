@@ -2,7 +2,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { attempt, run } from "../../local/run";
 import { project } from "./preview";
 
-/** What a cluster leaves in the kernel: processes, mounts, devices, interfaces, rules, network namespaces, cgroups. */
+/** What a cluster leaves in the kernel: processes, mounts, devices, interfaces, rules, ipsets, network namespaces, cgroups. */
 export async function leftovers(): Promise<string[]> {
   const found: string[] = [];
   const look = (what: string, text: string, pattern: RegExp) =>
@@ -22,7 +22,7 @@ export async function leftovers(): Promise<string[]> {
   look(
     "process",
     processes.join("\n"),
-    /^\S*(kube-apiserver|kubelet|kube-proxy|etcd|coredns|object-store|containerd|containerd-shim\S*|mariadbd|beam.smp|memcached|uwsgi|qemu-system\S*)\s.*|\/pause( |$)/,
+    /^\S*(kube-apiserver|kubelet|kube-proxy|etcd|coredns|network-policy|object-store|containerd|containerd-shim\S*|mariadbd|beam.smp|memcached|uwsgi|qemu-system\S*)\s.*|\/pause( |$)/,
   );
   look(
     "mount",
@@ -33,6 +33,8 @@ export async function leftovers(): Promise<string[]> {
   look("interface", await run("ip", ["-o", "link"]), /(cni0|veth|genestack|ovs-netdev|br-ex)/);
   look("namespace", (await attempt("ip", ["netns"])).stdout, /^(cni|ovnmeta)-/);
   look("rule", (await attempt("iptables-save", [])).stdout, /(CNI-|KUBE-)/);
+  const ipsets = await attempt("ipset", ["list", "-name"]).catch(() => undefined);
+  look("ipset", ipsets?.stdout ?? "", /^(KUBE|TMP)-/);
   look("table", (await attempt("nft", ["list", "tables"])).stdout, /(kube-proxy|genestack)/);
   look(
     "cgroup",

@@ -4,6 +4,7 @@ import { parse } from "yaml";
 import {
   cniConfig,
   containerdConfig,
+  corefile,
   kubeletConfig,
   proxyConfig,
 } from "../../../../local/node/configuration";
@@ -60,4 +61,12 @@ test("Each kubelet has a certificate for its address, and one for its name as a 
   assert.equal(named("kubelet-genestack-2").subject, "/O=system:nodes/CN=system:node:genestack-2");
   assert.match(named("apiserver").alternativeNames!, /IP:172\.30\.0\.1,/);
   assert.equal(new Set(all.map(({ name }) => name)).size, all.length);
+});
+
+test("The cluster domain reaches the kubelet, CoreDNS and the API server's certificate", () => {
+  assert.equal(kubelet(first!, 0, "k8s.example").clusterDomain, "k8s.example");
+  assert.match(corefile("k8s.example"), /^k8s\.example:53 /);
+  assert.match(corefile("k8s.example"), /^ {2}kubernetes k8s\.example in-addr\.arpa ip6\.arpa /m);
+  const apiServer = certificates(nodesOf(1), "k8s.example").find(({ name }) => name === "apiserver")!;
+  assert.match(apiServer.alternativeNames!, /DNS:kubernetes\.default\.svc\.k8s\.example,/);
 });

@@ -56,3 +56,13 @@ test("Whatever folder of its node a pod mounts, each node has its own", () => {
   );
   assert.deepEqual(shared, []);
 });
+
+test("With a read-only /etc, a node has no folders of its own there", () => {
+  const folders = (script: string) => /^for folder in (.*); do$/m.exec(script)![1]!.split(" ");
+  const strict = bootScript(nodes[1]!, nodes, true);
+  const dropped = folders(lines.join("\n")).filter((folder) => !folders(strict).includes(folder));
+  assert.deepEqual(dropped, ["/etc/iscsi", "/etc/libvirt"]);
+  assert.match(strict, /remount,bind,ro/);
+  assert.doesNotMatch(lines.join("\n"), /remount/);
+  assert.equal(spawnSync("sh", ["-n"], { input: strict }).status, 0);
+});
