@@ -10,7 +10,7 @@ local := node --import tsx local/main.ts
 # Node.js reads it when it starts; local/authorities.ts writes it.
 export NODE_EXTRA_CA_CERTS := $(or $(wildcard $(CURDIR)/.genestack/authorities.crt),$(NODE_EXTRA_CA_CERTS))
 
-.PHONY: help up down destroy distclean status shell tools charts test lint test-unit test-golden test-drills test-ha tempest load bench golden schema check
+.PHONY: help up down destroy distclean status shell tools charts test lint test-unit test-golden test-clusters test-drills test-ha tempest load bench golden schema check
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 14
@@ -52,6 +52,9 @@ test-unit: node_modules/.ready ## the tests that need no tools and no cluster, i
 
 test-golden: node_modules/.ready ## both stacks, rendered with no cluster, against test/golden
 	@$(local) test golden
+
+test-clusters: node_modules/.ready ## base on a cluster as strict as production ones, and a stack's cluster identity; under an hour
+	@$(local) test clusters
 
 test-drills: node_modules/.ready ## what takes long: load, kills, destroy, upgrades, the gateway; on the local cluster, two to three hours
 	@$(local) test drills

@@ -19,7 +19,7 @@ const usage = `usage: node --import tsx local/main.ts COMMAND
   up [--stack aio|base] [--cluster local|current] [--nodes 1..${maximumNodes}] [--cluster-domain DOMAIN]
   down | destroy | distclean | status | tools | charts
   bench [--stack aio|base]
-  test [lint|unit|services|golden|plugins|catalogue|conformance|e2e ...]
+  test [lint|unit|services|golden|plugins|catalogue|conformance|e2e|clusters ...]
   load [--clients N] [--seconds N] [--services "keystone nova ..."] [--records N] [--stack aio|base]
   tempest [smoke|identity|image|compute|network|volume|REGEX ...]
 \`make help\` says what they do.`;

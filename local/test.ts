@@ -25,6 +25,7 @@ const levels = [
   "catalogue",
   "conformance",
   "e2e",
+  "clusters",
   "drills",
   "ha",
 ] as const;
@@ -42,6 +43,8 @@ const limits: Record<Level, number> = {
   conformance: 1200,
   // Among them the building of the images that an upgrade needs.
   e2e: 2400,
+  // Among them the building of the monitoring images.
+  clusters: 5400,
   drills: 3600,
   ha: 7200,
 };
@@ -58,7 +61,7 @@ export async function test(asked: string[], minutes = Infinity): Promise<void> {
         remedy: `one of ${levels.join(", ")}`,
       });
   const chosen = levels.filter((level) =>
-    asked.length === 0 ? !["drills", "ha"].includes(level) : asked.includes(level),
+    asked.length === 0 ? !["clusters", "drills", "ha"].includes(level) : asked.includes(level),
   );
   const report: string[] = [];
   let env: Record<string, string> = {};
@@ -82,7 +85,9 @@ export async function test(asked: string[], minutes = Infinity): Promise<void> {
     }
     const { failed, late } = await (level === "services" && !isLate()
       ? runOnAllServices(env)
-      : runFiles(level, env, isLate));
+      : level === "clusters"
+        ? withEmptyCluster(() => runFiles(level, env, isLate))
+        : runFiles(level, env, isLate));
     const outcome = failed.length === 0 ? "passed" : `FAILED (${failed.join(", ")})`;
     report.push(`${level}: ${outcome}, ${duration(start)}`);
     if (late.length > 0) report.push(`${level}: NOT RUN for lack of time: ${late.join(", ")}`);

@@ -81,15 +81,6 @@ export function up(options: UpOptions): Promise<void> {
   });
 }
 
-/**
- * Does what `make up` does before `pulumi up`: builds the tools and the stack's images, and starts the cluster.
- *
- * @returns the environment in which to run pulumi and kubectl
- */
-export function startFor(options: UpOptions): Promise<Record<string, string>> {
-  return exclusively("make up", async () => (await prepareCluster(options)).env);
-}
-
 interface PreparedCluster {
   /** Empty unless the cluster is the local one. */
   nodes: Node[];
