@@ -79,7 +79,8 @@ before(async () => {
   writeFileSync(join(folder, "root.crt"), await authority.root());
   copyFileSync(kubeconfig, join(folder, "kubeconfig"));
   await run("git", ["clone", "--quiet", project, checkout]);
-  for (const name of Object.keys(process.env)) if (/^(PULUMI_|OS_|GENESTACK_)/.test(name)) delete process.env[name];
+  for (const name of Object.keys(process.env))
+    if (/^(PULUMI_|OS_|GENESTACK_)/.test(name)) delete process.env[name];
   env = {
     ...(await installedPulumi()),
     KUBECONFIG: join(folder, "kubeconfig"),
@@ -99,10 +100,13 @@ after(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-const inCheckout = (command: string, ...args: string[]) => run(command, args, { cwd: checkout, env, timeout: 900 });
-const openstack = async (...args: string[]) => JSON.parse(await inCheckout("openstack", ...args, "--format=json"));
+const inCheckout = (command: string, ...args: string[]) =>
+  run(command, args, { cwd: checkout, env, timeout: 900 });
+const openstack = async (...args: string[]) =>
+  JSON.parse(await inCheckout("openstack", ...args, "--format=json"));
 const pods = async (...selection: string[]) => (await kubectlJson("get", "pods", ...selection)).items;
-const podsOf = (component: string) => pods("-n", "openstack", "-l", `app.kubernetes.io/component=${component}`);
+const podsOf = (component: string) =>
+  pods("-n", "openstack", "-l", `app.kubernetes.io/component=${component}`);
 
 /** What `genestack check` says of the cluster with other settings; it must fail, and quickly. */
 async function findings(changed: Record<string, unknown>): Promise<string> {
@@ -122,7 +126,10 @@ test("genestack check names unschedulable nodes, with the fix", async () => {
 
 test("genestack check names a wrong cluster domain, with the fix", async () => {
   const said = await findings({ "genestack:clusterDomain": "cluster.local" });
-  assert.match(said, /the cluster domain is k8s\.example.*\n +remedy: pulumi config set genestack:clusterDomain k8s\.example/);
+  assert.match(
+    said,
+    /the cluster domain is k8s\.example.*\n +remedy: pulumi config set genestack:clusterDomain k8s\.example/,
+  );
 });
 
 test("genestack check names Kube-OVN, with the fix", async () => {
@@ -134,7 +141,10 @@ test("genestack check names Kube-OVN, with the fix", async () => {
     spec: {
       selector: { matchLabels: labels },
       // The nodes' taint keeps it from running.
-      template: { metadata: { labels }, spec: { containers: [{ name: "ovs", image: "genestack.local/pause:1" }] } },
+      template: {
+        metadata: { labels },
+        spec: { containers: [{ name: "ovs", image: "genestack.local/pause:1" }] },
+      },
     },
   };
   await run("kubectl", ["create", "--filename=-"], { input: JSON.stringify(daemonSet) });
@@ -166,12 +176,21 @@ test("The README's commands end with a token over HTTPS", async (context) => {
 
 test("Every pod is scheduled, and agents run on the nodes of their roles", async () => {
   for (const { metadata, spec } of await pods("--all-namespaces")) assert.ok(spec.nodeName, metadata.name);
-  const nodesWith = async (component: string) => (await podsOf(component)).map(({ spec }) => spec.nodeName).sort();
+  const nodesWith = async (component: string) =>
+    (await podsOf(component)).map(({ spec }) => spec.nodeName).sort();
   assert.deepEqual(await nodesWith("libvirt"), computeNodes);
   assert.deepEqual(await nodesWith("vswitchd"), [networkNode, ...computeNodes]);
   const [{ metadata, status }] = await podsOf("vswitchd");
   const vsctl = ["ovs-vsctl", "--db=unix:/run/openvswitch/db.sock", "get", "Open_vSwitch", "."];
-  const endpoint = await kubectl("exec", "-n", "openstack", metadata.name, "--", ...vsctl, "external-ids:ovn-encap-ip");
+  const endpoint = await kubectl(
+    "exec",
+    "-n",
+    "openstack",
+    metadata.name,
+    "--",
+    ...vsctl,
+    "external-ids:ovn-encap-ip",
+  );
   assert.match(endpoint, /^"198\.51\.100\.\d"/, `and not ${status.hostIP}`);
 });
 
@@ -182,7 +201,9 @@ import socket
 try: socket.create_connection(("${host}", ${port}), 5); print("open")
 except OSError: print("closed")`;
   const python = "/var/lib/openstack/bin/python";
-  return (await kubectl("exec", "-n", "openstack", metadata.name, "--", python, "-ISc", probe)).trim() === "open";
+  return (
+    (await kubectl("exec", "-n", "openstack", metadata.name, "--", python, "-ISc", probe)).trim() === "open"
+  );
 }
 
 test("nova-compute reaches RabbitMQ on other nodes, while the policies keep other ports closed", async () => {
@@ -198,7 +219,10 @@ test("nova-compute reaches RabbitMQ on other nodes, while the policies keep othe
     }
   }
   const services = await openstack("compute", "service", "list", "--service=nova-compute");
-  assert.deepEqual(services.map(({ Host, State }) => [Host, State]).sort(), computeNodes.map((name) => [name, "up"]));
+  assert.deepEqual(
+    services.map(({ Host, State }) => [Host, State]).sort(),
+    computeNodes.map((name) => [name, "up"]),
+  );
 });
 
 /** Pings the instance from its compute node, which alone has a route to it; returns that node's name. */
@@ -206,7 +230,9 @@ async function pingInstance(): Promise<string> {
   const { status, fault, "OS-EXT-SRV-ATTR:host": host } = await openstack("server", "show", "first");
   assert.equal(status, "ACTIVE", JSON.stringify(fault));
   const node = nodes.find(({ name }) => name === host)!;
-  await eventually("an answer to ping", 290, () => run(...onNode(node, "ping", ["-c1", "-W2", instanceAddress])));
+  await eventually("an answer to ping", 290, () =>
+    run(...onNode(node, "ping", ["-c1", "-W2", instanceAddress])),
+  );
   return host;
 }
 
@@ -217,7 +243,15 @@ test("A libvirt instance answers ping, also after a live migration", async () =>
   const server = ["--image=tiny", "--flavor=m1.tiny", "--security-group=pings", "--use-config-drive", nic];
   await openstack("server", "create", ...server, "--wait", "first");
   const source = await pingInstance();
-  await inCheckout("openstack", "--os-compute-api-version=2.30", "server", "migrate", "--live-migration", "--wait", "first");
+  await inCheckout(
+    "openstack",
+    "--os-compute-api-version=2.30",
+    "server",
+    "migrate",
+    "--live-migration",
+    "--wait",
+    "first",
+  );
   assert.notEqual(await pingInstance(), source);
 });
 
@@ -231,7 +265,10 @@ test("Prometheus scrapes every target", async () => {
 });
 
 test("A backup succeeds", async () => {
-  assert.match(await inCheckout("npx", "genestack", "backup"), /^\S+: \d+ databases and 4 Secrets in .* complete$/m);
+  assert.match(
+    await inCheckout("npx", "genestack", "backup"),
+    /^\S+: \d+ databases and 4 Secrets in .* complete$/m,
+  );
 });
 
 test("A preview shows no changes", async () => {

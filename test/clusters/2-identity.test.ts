@@ -1,5 +1,13 @@
 import assert from "node:assert/strict";
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -39,7 +47,8 @@ before(async () => {
   ]) {
     mkdirSync(checkout);
     await run("sh", ["-c", 'git archive "$1" | tar -x -C "$2"', "sh", commit, checkout], { cwd: project });
-    for (const made of ["node_modules", "charts/vendor"]) symlinkSync(join(project, made), join(checkout, made));
+    for (const made of ["node_modules", "charts/vendor"])
+      symlinkSync(join(project, made), join(checkout, made));
   }
   const config = Object.entries(settings).map(([key, value]) => [`genestack:${key}`, value]);
   writeFileSync(stackFile, stringify({ config: Object.fromEntries(config) }));
@@ -71,7 +80,11 @@ function describedDifferently(config) {
 
 async function pulumi(KUBECONFIG: string, args: string[], cwd = current) {
   const all = [...args, "--stack=aio", `--config-file=${stackFile}`, "--non-interactive"];
-  const { code, stdout, stderr } = await attempt("pulumi", all, { cwd, env: { ...env, KUBECONFIG }, timeout: 1200 });
+  const { code, stdout, stderr } = await attempt("pulumi", all, {
+    cwd,
+    env: { ...env, KUBECONFIG },
+    timeout: 1200,
+  });
   return { code, said: stdout + stderr };
 }
 
@@ -89,17 +102,24 @@ async function fails(...args: Parameters<typeof pulumi>): Promise<string> {
 
 const uidOf = (namespace: string, ask = kubectl) =>
   ask("get", "namespace", namespace, "-o=jsonpath={.metadata.uid}");
-const dataHolders = () => kubectl("get", "mariadb,rabbitmqcluster,pvc,crd", "-A", "-o=jsonpath={..metadata.uid}");
+const dataHolders = () =>
+  kubectl("get", "mariadb,rabbitmqcluster,pvc,crd", "-A", "-o=jsonpath={..metadata.uid}");
 const contentsOfOther = () => other.kubectl("get", "namespaces,crd,priorityclasses,secrets", "-A", "-o=name");
 const outputs = async () =>
-  JSON.parse(await run("pulumi", ["stack", "output", "--json", "--show-secrets", "--stack=aio"], { cwd: current, env }));
+  JSON.parse(
+    await run("pulumi", ["stack", "output", "--json", "--show-secrets", "--stack=aio"], {
+      cwd: current,
+      env,
+    }),
+  );
 
 async function assertRefusesOtherCluster(recorded: string) {
   const contents = await contentsOfOther();
   for (const args of [["preview"], ["up", "--yes", "--skip-preview"]]) {
     const said = await fails(other.kubeconfig, args);
     assert.match(said, /stack "aio" belongs to another Kubernetes cluster/);
-    for (const uid of [recorded, await uidOf("kube-system", other.kubectl)]) assert.ok(said.includes(uid), said);
+    for (const uid of [recorded, await uidOf("kube-system", other.kubectl)])
+      assert.ok(said.includes(uid), said);
   }
   assert.equal(await contentsOfOther(), contents);
 }
@@ -146,7 +166,10 @@ test("pulumi destroy deletes nothing in another cluster that has objects of the 
   await other.kubectl("create", "secret", "generic", "keystone-admin", "-n", "openstack");
   await other.kubectl("create", "priorityclass", "openstack-infrastructure");
   const contents = await contentsOfOther();
-  assert.match(await fails(other.kubeconfig, ["destroy", "--yes", "--skip-preview"]), /destroy-only-on-cluster/);
+  assert.match(
+    await fails(other.kubeconfig, ["destroy", "--yes", "--skip-preview"]),
+    /destroy-only-on-cluster/,
+  );
   assert.equal(await contentsOfOther(), contents);
   await succeeds(first, ["preview", "--expect-no-changes"]);
 });
@@ -172,7 +195,10 @@ new Cloud("cloud", { settings: cloudSettings(${JSON.stringify(settings)}) }, { p
   const objects = states.filter(({ type }) => type.startsWith("kubernetes:"));
   assert.ok(objects.length > 50);
   for (const { urn, provider } of objects) assert.match(provider, /::mine::/, urn);
-  assert.match(states.find(({ type }) => type === "genestack:index:Cloud").dependencies.join(), /Namespace::first/);
+  assert.match(
+    states.find(({ type }) => type === "genestack:index:Cloud").dependencies.join(),
+    /Namespace::first/,
+  );
   // Only the provider's cluster has no nodes.
   assert.match(JSON.stringify(diagnostics), /there are 0 nodes/);
 });

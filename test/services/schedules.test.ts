@@ -15,15 +15,20 @@ for host, port in (("keystone-api", 5000), ("heat-api", 8004)):
 test("Every CronJob succeeds at its first attempt", async (context) => {
   const { items } = await kubectlJson("get", "cronjobs", "--all-namespaces");
   assert.ok(items.some(({ metadata }) => metadata.name === "backup-points"));
-  const jobs = items.map(({ metadata }) => ({ cronJob: metadata.name, at: `--namespace=${metadata.namespace}` }));
-  for (const { cronJob, at } of jobs) await kubectl("create", "job", at, `--from=cronjob/${cronJob}`, `now-${cronJob}`);
+  const jobs = items.map(({ metadata }) => ({
+    cronJob: metadata.name,
+    at: `--namespace=${metadata.namespace}`,
+  }));
+  for (const { cronJob, at } of jobs)
+    await kubectl("create", "job", at, `--from=cronjob/${cronJob}`, `now-${cronJob}`);
   for (const { cronJob, at } of jobs)
     await context.test(cronJob, async () => {
       const { failed } = await eventually("the Job has ended", 290, async () => {
         const { status } = await kubectlJson("get", "job", at, `now-${cronJob}`);
         return (status.succeeded || status.failed) && status;
       });
-      if (failed) assert.fail(await kubectl("logs", at, `job/now-${cronJob}`, "--all-containers", "--ignore-errors"));
+      if (failed)
+        assert.fail(await kubectl("logs", at, `job/now-${cronJob}`, "--all-containers", "--ignore-errors"));
       await kubectl("delete", "job", at, `now-${cronJob}`);
     });
 });

@@ -15,7 +15,11 @@ import { make } from "./cloud";
  * Starts a cluster in place of the one that was there: it has a registry with the images that a cloud of these settings
  * needs, its names lead there, and it knows nothing else of the project.
  */
-export async function startBareCluster(settings: Settings, nodes: number, options?: ClusterOptions): Promise<void> {
+export async function startBareCluster(
+  settings: Settings,
+  nodes: number,
+  options?: ClusterOptions,
+): Promise<void> {
   const { code, stderr } = await make("destroy");
   assert.equal(code, 0, stderr);
   await prepareTools("local", nodesOf(nodes));
