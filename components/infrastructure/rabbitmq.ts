@@ -43,7 +43,7 @@ export const amqpPort = ({ certificate }: Pick<QueueArgs, "certificate">): numbe
 const both = (port: keyof typeof ports.tls) => [ports.plain[port], ports.tls[port]];
 
 /** Port of the metrics, which ask for no password. */
-const metricsPort = 15692;
+export const metricsPort = 15692;
 
 /** Refuses what cannot work. */
 export function checkQueue(name: string, args: QueueArgs): void {
@@ -170,9 +170,10 @@ function disruptionBudget(name: string, args: QueueArgs): KubeObject {
   };
 }
 
-/** Clients of the namespace speak AMQP, operators and Prometheus reach their ports, the brokers each other. */
+/** AMQP is open to any source; operators and Prometheus reach their ports, and the RabbitMQ nodes each other. */
 function networkPolicy(name: string, args: QueueArgs): KubeObject {
   const pods = podLabels(name);
+  const amqp = both("amqp").map((port) => ({ port }));
   return {
     apiVersion: "networking.k8s.io/v1",
     kind: "NetworkPolicy",
@@ -181,10 +182,14 @@ function networkPolicy(name: string, args: QueueArgs): KubeObject {
       podSelector: { matchLabels: pods },
       policyTypes: ["Ingress"],
       ingress: [
-        { from: [{ podSelector: {} }], ports: both("amqp").map((port) => ({ port })) },
+        // The last rule covers this one. It stays because stack files patch /spec/ingress/0/from.
+        { from: [{ podSelector: {} }], ports: amqp },
         { from: [{ podSelector: { matchLabels: pods } }] },
         allowFrom(args.operatorNamespace ?? "operators", both("management")),
+        // For the cluster's own Prometheus. The stack's is admitted by components/monitoring/access.ts.
         allowFrom("monitoring", [metricsPort]),
+        // No selector or ipBlock matches host-network clients such as nova-compute on every network plugin. AMQP has passwords.
+        { ports: amqp },
       ],
     },
   };

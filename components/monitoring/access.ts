@@ -1,4 +1,7 @@
 import type { KubeObject } from "../chart";
+import { metricsPort } from "../infrastructure/rabbitmq";
+import { ovnPorts } from "../openstack/neutron/ovn-values";
+import { exporterPorts } from "./exporters";
 import type { MonitoringArgs } from "./monitoring";
 import { metadataOf, podsOf } from "./objects";
 
@@ -15,15 +18,33 @@ export function accessObjects({
     namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": namespace } },
     podSelector: podsOf("prometheus"),
   };
+  const exporters = Object.entries(exporterPorts).filter(([exporter]) => neutron || exporter !== "ovn");
   return [
     { apiVersion: "v1", kind: "ServiceAccount", metadata: metadataOf("prometheus", namespace) },
     ...[namespace, operatorNamespace, cloud].flatMap((where) => discovery(where, namespace)),
     // Neither server asks for a password: people come by `kubectl port-forward`.
     admit("servers", namespace, {}, { podSelector: {} }),
-    admit("exporters", cloud, podsOf("exporters"), prometheus, "server"),
-    admit("queue", cloud, podsOf(queue.name, "rabbitmq"), prometheus, "prometheus"),
+    ...exporters.map(([exporter, port]) =>
+      // Patches target the name monitoring-exporters, so one policy keeps it.
+      admit(
+        exporter === "api" ? "exporters" : `exporters-${exporter}`,
+        cloud,
+        podsOf("exporters", exporter),
+        prometheus,
+        port,
+      ),
+    ),
+    admit("queue", cloud, podsOf(queue.name, "rabbitmq"), prometheus, metricsPort),
     ...(neutron
-      ? [admit("ovn", cloud, podsOf("ovn", "nb"), { podSelector: podsOf("exporters", "ovn") }, "server")]
+      ? [
+          admit(
+            "ovn",
+            cloud,
+            podsOf("ovn", "nb"),
+            { podSelector: podsOf("exporters", "ovn") },
+            ovnPorts.nb.clients,
+          ),
+        ]
       : []),
   ];
 }
@@ -58,7 +79,7 @@ const admit = (
   namespace: string,
   podSelector: object,
   client: object,
-  port?: string,
+  port?: number,
 ): KubeObject => ({
   apiVersion: "networking.k8s.io/v1",
   kind: "NetworkPolicy",

@@ -12,7 +12,7 @@ spec:
     - from:
         - podSelector: {}
       ports:
-        - port: mariadb
+        - port: {{ .Values.port }}
   egress:
     - to:
         - podSelector: {}

@@ -17,4 +17,4 @@ spec:
             {{- else }} {}
             {{- end }}
       ports:
-        - port: memcached
+        - port: 11211

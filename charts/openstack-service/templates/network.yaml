@@ -1,3 +1,13 @@
+{{- /* Ports are numbers: Kube-OVN resolves a port name to one number per namespace. */ -}}
+{{- $listening := dict }}
+{{- $references := list }}
+{{- range $name, $workload := .Values.workloads }}
+{{- if or $workload.port $workload.peerPort }}
+{{- $_ := set $listening $name $workload }}
+{{- $references = append $references (printf "networking.k8s.io/namespaces/%s/NetworkPolicy/%s-%s" $.Release.Namespace $.Values.service $name) }}
+{{- end }}
+{{- end }}
+# Denies all ingress. Each workload's own policy opens its port.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -6,19 +16,15 @@ metadata:
   labels: {{- include "service.all" . | nindent 4 }}
     app.kubernetes.io/part-of: genestack
     app.kubernetes.io/managed-by: pulumi
+  {{- with $references }}
+  annotations:
+    # An update must open the ports before this policy closes them.
+    config.kubernetes.io/depends-on: {{ join "," . }}
+  {{- end }}
 spec:
   podSelector:
     matchLabels: {{- include "service.all" . | nindent 6 }}
   policyTypes: [Ingress, Egress]
-  ingress:
-    # From anywhere: it is a public API, which asks for a token.
-    - ports:
-        - { port: api }
-        {{- range .Values.workloads }}
-        {{- if and .datagrams (not .clients) }}
-        - { port: api-udp, protocol: UDP }
-        {{- end }}
-        {{- end }}
   egress:
     - ports:
         - { port: 53, protocol: UDP }
@@ -37,8 +43,7 @@ spec:
         {{- end }}
       {{- end }}
     {{- end }}
-{{- range $name, $workload := .Values.workloads }}
-{{- if or $workload.clients $workload.peerPort }}
+{{- range $name, $workload := $listening }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -51,13 +56,20 @@ spec:
     matchLabels: {{- include "service.selector" (dict "root" $ "component" $name) | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
-    {{- with $workload.clients }}
-    - ports: [{ port: server }{{ if $workload.datagrams }}, { port: server-udp, protocol: UDP }{{ end }}]
+    {{- with $workload.port }}
+    # Without `clients` from any source, host-network pods and the gateway included.
+    - ports:
+        - { port: {{ . }}, protocol: TCP }
+        {{- if $workload.datagrams }}
+        - { port: {{ . }}, protocol: UDP }
+        {{- end }}
+      {{- with $workload.clients }}
       from:
         {{- range prepend . $.Values.service }}
         - podSelector:
             matchLabels: { app.kubernetes.io/name: {{ . }} }
         {{- end }}
+      {{- end }}
     {{- end }}
     {{- with $workload.peerPort }}
     - ports: [{ port: {{ . }}, protocol: TCP }]
@@ -65,5 +77,4 @@ spec:
         - podSelector:
             matchLabels: {{- include "service.selector" (dict "root" $ "component" $name) | nindent 14 }}
     {{- end }}
-{{- end }}
 {{- end }}

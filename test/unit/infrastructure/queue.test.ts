@@ -45,8 +45,8 @@ test("three brokers lie on three nodes and go one at a time", async () => {
 test("pods of the namespace monitoring reach the metrics, and nothing else", async () => {
   const { named } = await record((opts) => void new Queue("rabbitmq", args, opts));
   const rules = named("rabbitmq-networkpolicy").inputs.spec.ingress.filter(
-    ({ from: [{ namespaceSelector }] }: any) =>
-      namespaceSelector?.matchLabels["kubernetes.io/metadata.name"] === "monitoring",
+    ({ from }: any) =>
+      from?.[0].namespaceSelector?.matchLabels["kubernetes.io/metadata.name"] === "monitoring",
   );
   assert.deepEqual(
     rules.map(({ ports }: any) => ports),
