@@ -21,6 +21,11 @@ export interface CacheArgs {
   replicas: number;
   /** Memory for items, MiB per server. */
   memory: number;
+  /**
+   * Image of HAProxy 3 for a proxy on each node, through which host-network pods reach the cache. Default: that of `tls`,
+   * or no proxy.
+   */
+  proxyImage?: string;
   /** Default: none is spoken. */
   tls?: CacheTls;
   /** PriorityClass of the pods. Default: the cluster's. */
@@ -36,16 +41,18 @@ export class Cache extends pulumi.ComponentResource {
    * value would be looked for on another server than the one that holds it.
    */
   readonly servers: string[];
+  /** The same in the same order for host-network pods: ports of the proxy on their node, if there is one. */
+  readonly nodeServers: string[];
 
   constructor(name: string, args: CacheArgs, opts?: pulumi.ComponentResourceOptions) {
     super("genestack:infrastructure:Cache", name, {}, opts);
     if (!Number.isInteger(args.replicas) || args.replicas < 1)
       throw new UserError(`Cache "${name}": replicas is ${args.replicas}`, { remedy: "set 1 or more" });
-    this.servers = Array.from({ length: args.replicas }, (_, index) =>
-      args.tls
-        ? `${name}-proxy.${args.namespace}.svc:${11211 + index}`
-        : `${name}-${index}.${name}.${args.namespace}.svc:11211`,
-    );
+    const ordinals = Array.from({ length: args.replicas }, (_, ordinal) => ordinal);
+    const direct = ordinals.map((ordinal) => `${name}-${ordinal}.${name}.${args.namespace}.svc:11211`);
+    const proxied = ordinals.map((ordinal) => `${name}-proxy.${args.namespace}.svc:${11211 + ordinal}`);
+    this.servers = args.tls ? proxied : direct;
+    this.nodeServers = args.tls || args.proxyImage ? proxied : direct;
     new HelmChart(
       `${name}-chart`,
       {
@@ -55,6 +62,7 @@ export class Cache extends pulumi.ComponentResource {
         values: {
           ...{ image: args.image, replicas: args.replicas, memory: args.memory },
           priorityClassName: args.priorityClassName ?? "",
+          ...(args.proxyImage ? { proxyImage: args.proxyImage } : {}),
           ...(args.tls ? { tls: { ...args.tls } } : {}),
         },
         patches: args.patches,

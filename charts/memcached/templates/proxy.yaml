@@ -1,4 +1,4 @@
-{{/* The way from the pods of a node to the servers, by TLS: clients of OpenStack 2024.1 speak none to memcached. */}}
+{{/* A proxy on each node: for host-network clients, and for TLS, which clients of OpenStack 2024.1 do not use with memcached. */}}
 {{- define "memcached.proxyConfiguration" -}}
 global
   maxconn {{ .Values.connections }}
@@ -13,16 +13,17 @@ defaults
   timeout server 1h
   # A client goes on without a server that is away, as soon as it is told.
   retries 0
-  default-server inter 2s fall 2 rise 1 on-marked-down shutdown-sessions tcp-ut 6s ssl verify required ca-file /etc/trust/ca.crt
+  default-server inter 2s fall 2 rise 1 on-marked-down shutdown-sessions tcp-ut 6s{{ if .Values.tls.trust }} ssl verify required ca-file /etc/trust/ca.crt{{ end }}
 {{- range $number := until (int .Values.replicas) }}
 {{- $server := printf "%s-%d" $.Release.Name $number }}
 
 listen {{ $server }}
   bind :{{ add 11211 $number }}
-  server {{ $server }} "${ {{- $server | upper | replace "-" "_" -}} _SERVICE_HOST}:11211" check verifyhost {{ $.Release.Name }}.{{ $.Release.Namespace }}.svc
+  server {{ $server }} "${ {{- $server | upper | replace "-" "_" -}} _SERVICE_HOST}:11211" check{{ if $.Values.tls.trust }} verifyhost {{ $.Release.Name }}.{{ $.Release.Namespace }}.svc{{ end }}
 {{- end }}
 {{ end }}
-{{- if .Values.tls.proxyImage }}
+{{- $image := .Values.tls.proxyImage | default .Values.proxyImage }}
+{{- if $image }}
 {{- $proxy := printf "%s-proxy" .Release.Name }}
 {{- $services := list }}
 {{- range $number := until (int .Values.replicas) }}
@@ -58,7 +59,7 @@ metadata:
     # Its pods are waited for by themselves.
     pulumi.com/skipAwait: "true"
 spec:
-  # What is not encrypted stays on its node.
+  # Plain text stays on its node, and a node may always connect to its own pods.
   internalTrafficPolicy: Local
   selector: {{- include "memcached.proxySelector" . | nindent 4 }}
   ports:
@@ -130,7 +131,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: haproxy
-          image: {{ .Values.tls.proxyImage }}
+          image: {{ $image }}
           imagePullPolicy: IfNotPresent
           command: [haproxy, -db, -q, -f, /etc/memcached-proxy/haproxy.cfg]
           ports:
@@ -158,10 +159,14 @@ spec:
               drop: [ALL]
           volumeMounts:
             - { name: configuration, mountPath: /etc/memcached-proxy, readOnly: true }
+            {{- if .Values.tls.trust }}
             - { name: trust, mountPath: /etc/trust, readOnly: true }
+            {{- end }}
       volumes:
         - name: configuration
           configMap: { name: {{ $proxy }} }
+        {{- with .Values.tls.trust }}
         - name: trust
-          secret: { secretName: {{ .Values.tls.trust }}, items: [{ key: ca.crt, path: ca.crt }] }
+          secret: { secretName: {{ . }}, items: [{ key: ca.crt, path: ca.crt }] }
+        {{- end }}
 {{- end }}

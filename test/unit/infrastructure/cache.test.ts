@@ -37,6 +37,19 @@ test("with TLS, clients go to a port of their node's proxy for each server", asy
   assert.deepEqual(charts[0]!.values, { ...values, tls });
 });
 
+test("with a proxy but no TLS, only host-network clients use the proxy", async () => {
+  const { charts } = await record((opts) => {
+    const { servers, nodeServers } = new Cache(
+      "cache",
+      { ...args, replicas: 2, proxyImage: "haproxy:3.0" },
+      opts,
+    );
+    assert.deepEqual(servers, ["cache-0.cache.openstack.svc:11211", "cache-1.cache.openstack.svc:11211"]);
+    assert.deepEqual(nodeServers, ["cache-proxy.openstack.svc:11211", "cache-proxy.openstack.svc:11212"]);
+  });
+  assert.equal(charts[0]!.values.proxyImage, "haproxy:3.0");
+});
+
 test("no server at all is refused", async () => {
   await record((opts) => {
     assert.throws(
