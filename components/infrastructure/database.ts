@@ -8,6 +8,7 @@ import {
   databaseObjects,
   mariadbPort,
   maxConnectionsOf,
+  podLabels,
   rootSecretOf,
 } from "./mariadb";
 import { registerPatched } from "./register";
@@ -22,6 +23,8 @@ export class Database extends pulumi.ComponentResource {
   /** Address under which clients reach the server that takes writes. */
   readonly host: string;
   readonly port = mariadbPort;
+  /** Labels of the pods behind `host`: the proxies if there are any, otherwise the MariaDB nodes. */
+  readonly endpointLabels: Record<string, string>;
   /** Address and port of each server. */
   readonly servers: string[];
   /** Secret whose `ca.crt` vouches for the servers; the operator makes it. */
@@ -62,6 +65,7 @@ export class Database extends pulumi.ComponentResource {
         { parent: this, dependsOn: resource },
       );
     this.host = this.proxy?.host ?? `${primary}.${namespace}.svc`;
+    this.endpointLabels = this.proxy ? { "app.kubernetes.io/instance": `${name}-proxy` } : podLabels(name);
     this.servers = podNames(name, args.replicas).map(
       (pod) => `${pod}.${name}-internal.${namespace}.svc:${this.port}`,
     );

@@ -198,7 +198,7 @@ export function maxConnectionsOf({ spec }: KubeObject): number {
 }
 
 /** Labels that the operator gives to the servers. */
-const podLabels = (name: string) => ({
+export const podLabels = (name: string) => ({
   "app.kubernetes.io/name": "mariadb",
   "app.kubernetes.io/instance": name,
 });

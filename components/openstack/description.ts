@@ -68,15 +68,27 @@ export interface ServiceDescription<Options = Configuration> {
   programs?: Record<string, string>;
   /** Volumes that keep data, named `<name>-<key>`. */
   claims?: Record<string, Claim>;
-  /** Ports that it connects to anywhere, beside database, queue, cache and Keystone; a pair is a range. */
-  egress?: (number | [first: number, last: number])[];
+  /** TCP destinations other than the database, queue, cache, Keystone, `calls` and `peers`. */
+  egress?: Egress[];
   /** Web servers that it connects to for its users, who say which. */
   web?: WebAccess;
   /** APIs that it calls, beside Keystone and its own. */
   calls?: readonly ApiName[];
+  /** Whether it calls public endpoints of this cloud, which the gateway serves. Default: only if it has `limits`. */
+  callsGateway?: boolean;
   /** Further ports in its namespace that it connects to. */
   peers?: number[];
 }
+
+/**
+ * A port or a range of ports at any address, a port in address ranges outside the cluster, or a port of the pods in a
+ * namespace. The last is the pod's port, not the Service's.
+ */
+export type Egress =
+  | number
+  | [first: number, last: number]
+  | { port: number; cidrs: string[] }
+  | { port: number; namespace: string };
 
 /**
  * Web servers on the Internet. Those on private networks, where the cloud's own servers are, only as far as `private` has
@@ -210,6 +222,8 @@ export interface Workload
   scales?: boolean | "by hand" | number;
   /** Takes its work from the queue: it works while it is connected. */
   consumer?: true;
+  /** Its process exits if its first database connection is refused, so the pod waits for the database. Default: it retries. */
+  awaitsDatabase?: true;
 }
 
 export interface Claim {

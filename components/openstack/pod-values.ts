@@ -1,6 +1,8 @@
 import { policyFile } from "../../releases/catalogue/policies";
+import { awaitConnections } from "./await-connections";
 import { type Configuration, environmentName } from "./configuration";
 import { mainWorkload, type Pod, type ServiceDescription, type Workload } from "./description";
+import { hostCacheEnvironment } from "./host-network";
 import { limitsEnvironment } from "./limits";
 import { noClients, portBehindProxy, PROGRAMS, python, withImports } from "./program";
 import { sharedEnvironment } from "./shared-config";
@@ -35,6 +37,7 @@ export function podValues(
   const hasPolicies =
     enforces === "all" ? changed.length > 0 : enforces.some((rule) => changed.includes(rule));
   const read = [...files, ...(hasPolicies ? [policyFile] : [])];
+  const configurations = files.flatMap((file) => config[file] ?? []);
   const state = `/var/lib/${name}`;
   const commands = [command, ...Object.values(init ?? {}).map((container) => container.command), ...further];
   return {
@@ -43,6 +46,7 @@ export function podValues(
     env: [
       ...(accounts ? sharedEnvironment(description, around, databases) : []),
       ...(hasPolicies ? [policyVariable] : []),
+      ...hostCacheEnvironment({ host }, configurations, around.cache),
       ...env,
     ],
     volumes: {
@@ -109,8 +113,11 @@ export function workloadValues(
   const limits = workload.accounts === false ? [] : limitsEnvironment(description);
   const env = [...(workload.env ?? []), ...portVariable(workload, proxy), ...limits];
   const enforces = description.catalog.some((entry) => entry.workload === name) ? "all" : undefined;
+  const pod = podValues({ enforces, ...workload, command, env }, description, around, config, further);
+  const { database } = around;
+  const awaited = workload.awaitsDatabase && database ? [`${database.host}:${database.port}`] : [];
   return {
-    ...podValues({ enforces, ...workload, command, env }, description, around, config, further),
+    ...awaitConnections(pod, awaited, around.image),
     ...{ kind, port, health, healthHost, checks, nodes, strategy, maxUnavailable, gracePeriod, leave },
     ...{ minReadySeconds, datagrams, clients, ownAddresses, public: workload.public },
     ...{ proxy, alive, peerPort: workload.peerPort },

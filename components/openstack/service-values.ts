@@ -1,7 +1,7 @@
 import { mebibytes } from "../infrastructure/resources";
 import { optionTypes } from "../../releases/catalogue/check";
 import { policyFile } from "../../releases/catalogue/policies";
-import { apiPorts } from "./api-ports";
+import { awaitConnections } from "./await-connections";
 import {
   type Configuration,
   mergeConfiguration,
@@ -9,12 +9,14 @@ import {
   renderPolicies,
   splitGroups,
 } from "./configuration";
-import type { Pod, ServiceDescription, WebAccess } from "./description";
+import { mainWorkload, type Pod, type ServiceDescription } from "./description";
+import { egressRules } from "./egress";
 import { trustingConfiguration, trustVariable, trustVolumes } from "./internal-tls";
-import { limitsEgress } from "./limits";
+import { jobTargets } from "./job-targets";
 import { programText } from "./program";
 import { podValues, volumesOf, workloadValues } from "./pod-values";
 import { needsRegistration, REGISTRATION, registrationFile, registrationJob } from "./registration";
+import { internalUrl } from "./service-url";
 import { sharedConfiguration } from "./shared-config";
 import type { Surroundings } from "./surroundings";
 import { upgradeCheck } from "./upgrade-check";
@@ -45,7 +47,7 @@ export function serviceValues(description: ServiceDescription, around: Surroundi
     autoscaleAt: around.autoscaleAt,
     ...pods,
     claims: mapValues(description.claims ?? {}, (claim) => ({ ...around.volumes, ...claim })),
-    egress: egress(description, around),
+    egress: egressRules(description, around),
   });
 }
 
@@ -55,6 +57,7 @@ function allPods(description: ServiceDescription, around: Surroundings, config: 
   const { workloads, cronJobs = {}, afterwards = {} } = description;
   const pod = (part: Pod): PodValues => podValues(part, description, around, config);
   const trusting = withTrust(around);
+  const awaiting = withAwaitedTargets(description, around);
   const before = jobValues(description, around, pod);
   const running = Object.entries(workloads).map(([part, { kind = "Deployment" }]) => `${kind}/${part}`);
   const after = mapValues(afterwards, (job) =>
@@ -68,14 +71,23 @@ function allPods(description: ServiceDescription, around: Surroundings, config: 
     })),
     jobs: mapValues({ ...before, ...after }, (job) => ({
       resources: jobResources(around),
-      ...trusting(job, [trustVariable]),
+      ...trusting(awaiting(job), [trustVariable]),
     })),
     cronJobs: mapValues(cronJobs, (job) => ({
-      ...trusting(pod(job), [trustVariable]),
+      ...trusting(awaiting(pod(job)), [trustVariable]),
       resources: jobResources(around),
       schedule: job.schedule,
     })),
   };
+}
+
+/** Makes the pod of a Job or CronJob wait for what it connects to. */
+function withAwaitedTargets(description: ServiceDescription, around: Surroundings) {
+  const workload = mainWorkload(description);
+  const ownUrl = description.workloads[workload]?.port
+    ? internalUrl(description, around, { workload })
+    : undefined;
+  return (job: PodValues): PodValues => awaitConnections(job, jobTargets(job, ownUrl, around), around.image);
 }
 
 /** Adds the authorities of the servers that pods speak TLS with, and `variables` about them. */
@@ -159,39 +171,6 @@ function jobValues(
       : {}),
   };
 }
-
-function egress(description: ServiceDescription, around: Surroundings): ServiceValues["egress"] {
-  const { namespace, database, queue, cache, keystone } = around;
-  const ports = [
-    ...(database ? [database.port] : []),
-    ...(queue ? [queue.port] : []),
-    ...cache.servers.map((server) => Number(server.split(":")[1])),
-    ...(keystone ? [Number(new URL(keystone.internalUrl).port)] : []),
-    ...Object.values(description.workloads).flatMap(({ port }) => port ?? []),
-    ...(description.calls ?? []).map((service) => apiPorts[service]),
-    ...(description.peers ?? []),
-  ];
-  const anywhere = [...new Set([...(description.egress ?? []), ...limitsEgress(description, keystone)])];
-  return [
-    ...[...new Set(ports)].map((port) => ({ port, namespace })),
-    ...anywhere.map((ports) =>
-      typeof ports === "number" ? { port: ports } : { port: ports[0], endPort: ports[1] },
-    ),
-    ...(description.web?.ports ?? []).map((port) => ({ port, blocks: webServers(description.web!) })),
-  ];
-}
-
-/** https://www.iana.org/assignments/iana-ipv4-special-registry: those of private networks, of carriers, of a link. */
-const notOnTheInternet = {
-  v4: ["10.0.0.0/8", "100.64.0.0/10", "169.254.0.0/16", "172.16.0.0/12", "192.168.0.0/16"],
-  v6: ["fc00::/7", "fe80::/10"],
-};
-
-const webServers = ({ private: ranges = [] }: WebAccess) => [
-  { cidr: "0.0.0.0/0", except: notOnTheInternet.v4 },
-  { cidr: "::/0", except: notOnTheInternet.v6 },
-  ...ranges.map((cidr) => ({ cidr })),
-];
 
 /**
  * A user who sets the memory keeps the default request of CPU, which the autoscaler measures against. Where a request

@@ -13,6 +13,7 @@ import { checkGiven, objectsCheck } from "./check";
 import type { Configuration } from "./configuration";
 import { hasUser, mainWorkload, type ServiceDescription } from "./description";
 import { filledSecret } from "./filled-secret";
+import { hostDatabasePolicies } from "./host-network";
 import { limitsSecrets } from "./limits";
 import { withProgramFolders } from "./program-folders";
 import { internalUrl } from "./service-url";
@@ -167,6 +168,7 @@ export class OpenStackService extends pulumi.ComponentResource {
         namespace: args.namespace,
         values: withProgramFolders(values),
         patches: args.patches,
+        transformers: { resources: hostDatabasePolicies(values, args.database) },
         check: (objects) => {
           this.rendered = objects;
           checkObjects(objects);

@@ -5,7 +5,7 @@ import { databaseOption, hasUser, type ServiceDescription } from "./description"
 import { authorityFile, databaseTls } from "./internal-tls";
 import { limitsGroup, limitsOptions } from "./limits";
 import type { Surroundings } from "./surroundings";
-import type { EnvValues } from "./values";
+import type { EnvValues, PodValues } from "./values";
 
 /** Options that every service gets in its first configuration file, as far as its description asks for them. */
 export function sharedConfiguration(description: ServiceDescription, around: Surroundings): Configuration {
@@ -98,6 +98,10 @@ function databaseGroups({ databases }: ServiceDescription): Groups {
     }),
   );
 }
+
+/** Whether a pod is given the password of a database account. */
+export const hasDatabaseAccount = ({ env = [] }: Pick<PodValues, "env">): boolean =>
+  env.some(({ name }) => name === "DATABASE_PASSWORD");
 
 function databaseEnvironment(
   { databases }: ServiceDescription,

@@ -39,7 +39,8 @@ export interface Surroundings {
   database?: Account;
   /** `notifications`: the vhost that takes them, where one does. */
   queue?: Account & { vhost: string; notifications?: string };
-  cache: { servers: string[] };
+  /** `nodeServers`: the same memcached pods through the proxy on each node. Default: `servers`. */
+  cache: { servers: string[]; nodeServers?: string[] };
   /** TLS with the cloud's other servers. Default: none. */
   internalTls?: {
     /** Secret with the certificate of the service's own Services. */
