@@ -1,27 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { database, peerOf, queue } from "../support/connections";
 import { goldenObjects, ovnObjects, podsOf, type RunsPods, serviceObjects, stacks } from "../support/golden";
 import { allows, type Peer, type Pod } from "../support/network-policy";
 
 /*
- * The local cluster does not enforce NetworkPolicies. Here they are evaluated: who may connect to whom, with every
- * policy of a stack in force.
+ * The default stacks' NetworkPolicies, evaluated by the specification: the local cluster's controller is more lenient.
+ * network-all-services.test.ts covers the optional services.
  */
 
-const peerOf = ({ object, labels, spec }: RunsPods): Pod => ({
-  namespace: object.metadata.namespace!,
-  labels,
-  ports: Object.fromEntries(
-    spec.containers.flatMap(({ ports = [] }: any) =>
-      ports.map((port: any) => [port.name, port.containerPort]),
-    ),
-  ),
-});
-
-/** Pods that operators make get their labels from them: `kubectl get pods --show-labels`. */
-const made = (labels: Record<string, string>): Pod => ({ namespace: "openstack", labels });
-const database = made({ "app.kubernetes.io/name": "mariadb", "app.kubernetes.io/instance": "database" });
-const queue = made({ "app.kubernetes.io/name": "queue", "app.kubernetes.io/component": "rabbitmq" });
 const dns: Pod = { namespace: "kube-system", labels: { "k8s-app": "kube-dns" } };
 const stranger: Pod = { namespace: "default", labels: {} };
 const operator: Pod = { namespace: "operators", labels: {} };
@@ -31,14 +18,15 @@ for (const stack of stacks) {
   const policies = objects.filter(({ kind }) => kind === "NetworkPolicy");
   const may = (from: Peer, to: Peer, port: number, protocol?: string) =>
     allows(policies, { from, to, port, protocol });
-  const pods = podsOf(serviceObjects(stack));
+  // No policy applies to host-network pods; they have a test of their own.
+  const pods = podsOf(serviceObjects(stack)).filter(({ spec }) => !spec.hostNetwork);
   const named = (name: string) =>
     peerOf(podsOf(objects).find(({ object }) => object.metadata.name === name)!);
   const cache = named("cache");
   const keystone = named("keystone-api");
   const servers: [name: string, server: Pod, port: number][] = [
     ["database", database, 3306],
-    ["queue", queue, 5672],
+    ["queue's management API", queue, 15672],
     ["cache", cache, 11211],
   ];
 
@@ -66,7 +54,7 @@ for (const stack of stacks) {
         assert.equal(may(peerOf(pod), server, port), users.has(service(pod)), `${pod.title} to the ${name}`);
     });
 
-  test(`${stack}: nobody outside the namespace reaches database, queue and cache, but the operators theirs`, () => {
+  test(`${stack}: nobody outside the namespace reaches the database, cache and management API, except operators`, () => {
     for (const [name, server, port] of servers) {
       assert.ok(!may("outside", server, port), `the world to the ${name}`);
       assert.ok(!may(stranger, server, port), `another namespace to the ${name}`);
@@ -74,6 +62,17 @@ for (const stack of stacks) {
     assert.ok(may(operator, database, 3306));
     assert.ok(may(operator, queue, 15672), "the topology operator speaks to the management API");
     assert.ok(!may(operator, cache, 11211));
+  });
+
+  test(`${stack}: host-network pods reach the queue and Keystone on other nodes, and no other server`, () => {
+    const hosts = podsOf(serviceObjects(stack)).filter(({ spec }) => spec.hostNetwork);
+    assert.ok(hosts.length > 0);
+    for (const pod of hosts) {
+      assert.ok(may(peerOf(pod), queue, 5672), `${pod.title} to the queue`);
+      assert.ok(may(peerOf(pod), keystone, 5000), `${pod.title} to Keystone`);
+      for (const [name, server, port] of servers)
+        assert.ok(!may(peerOf(pod), server, port), `${pod.title} to the ${name}`);
+    }
   });
 
   test(`${stack}: servers open no other port to the services`, () => {

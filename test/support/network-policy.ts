@@ -1,3 +1,4 @@
+import { BlockList, isIPv6 } from "node:net";
 import type { KubeObject } from "../../components/chart";
 import { selects } from "./golden";
 
@@ -8,10 +9,16 @@ export interface Pod {
   labels: Record<string, string>;
   /** Ports with a name. */
   ports?: Record<string, number>;
+  /** No selector or ipBlock matches such a pod on every network plugin, and no policy isolates it. */
+  hostNetwork?: boolean;
+  /** Default: a node of its own. */
+  node?: string;
 }
 
-/** A pod, or what is none: the API server, clients and web servers. */
-export type Peer = Pod | "outside";
+/** A pod, or a host outside the cluster: at an address, or anywhere on the Internet. */
+export type Peer = Pod | { address: string } | "outside";
+
+const isPod = (peer: Peer): peer is Pod => typeof peer === "object" && "labels" in peer;
 
 export interface Connection {
   from: Peer;
@@ -24,10 +31,22 @@ export interface Connection {
 /** Whether a connection may be made: both the policies of the one end and those of the other must allow it. */
 export function allows(policies: KubeObject[], connection: Connection): boolean {
   const { from, to } = connection;
+  policies.forEach(refuseNamedPorts);
+  // A node may always connect to its own pods.
+  if (isPod(from) && isPod(to) && from.hostNetwork && from.node !== undefined && from.node === to.node)
+    return true;
   return (
     allowsOne(policies, "Egress", from, to, connection) &&
     allowsOne(policies, "Ingress", to, from, connection)
   );
+}
+
+/** Kube-OVN resolves a port name to one number per namespace. */
+function refuseNamedPorts({ metadata, spec }: KubeObject): void {
+  for (const { ports = [] } of [...(spec.ingress ?? []), ...(spec.egress ?? [])])
+    for (const { port } of ports)
+      if (typeof port === "string")
+        throw new Error(`NetworkPolicy ${metadata.name} has the named port ${port}`);
 }
 
 function allowsOne(
@@ -37,7 +56,7 @@ function allowsOne(
   peer: Peer,
   connection: Connection,
 ): boolean {
-  if (subject === "outside") return true;
+  if (!isPod(subject) || subject.hostNetwork) return true;
   const concerned = policies.filter(
     ({ metadata, spec }) =>
       metadata.namespace === subject.namespace &&
@@ -59,14 +78,13 @@ function directionsOf({ policyTypes, egress }: any): string[] {
   return policyTypes ?? ["Ingress", ...(egress ? ["Egress"] : [])];
 }
 
-/** No ports are all ports. A name is that of a port of the pod at the end of the connection. */
-function matchesPort(ports: any[] = [], { to, port, protocol = "TCP" }: Connection): boolean {
+/** No ports are all ports. */
+function matchesPort(ports: any[] = [], { port, protocol = "TCP" }: Connection): boolean {
   if (ports.length === 0) return true;
   return ports.some((allowed) => {
     if ((allowed.protocol ?? "TCP") !== protocol) return false;
     const { port: first, endPort: last = first } = allowed;
-    if (typeof first !== "string") return first === undefined || (first <= port && port <= last);
-    return to !== "outside" && to.ports?.[first] === port;
+    return first === undefined || (first <= port && port <= last);
   });
 }
 
@@ -74,16 +92,31 @@ function matchesPort(ports: any[] = [], { to, port, protocol = "TCP" }: Connecti
 function matchesPeer(peers: any[] = [], peer: Peer, namespace: string): boolean {
   if (peers.length === 0) return true;
   return peers.some(({ ipBlock, namespaceSelector, podSelector = {} }) => {
-    if (ipBlock) {
-      // Pods have private addresses.
-      if (!ipBlock.except?.some((range: string) => ["10.0.0.0/8", "fc00::/7"].includes(range)))
-        throw new Error("cannot evaluate ipBlock with addresses of pods");
-      return peer === "outside";
-    }
-    if (peer === "outside") return false;
+    if (ipBlock) return matchesBlock(ipBlock, peer);
+    if (!isPod(peer) || peer.hostNetwork) return false;
     const there = namespaceSelector
       ? selects(namespaceSelector, { "kubernetes.io/metadata.name": peer.namespace })
       : peer.namespace === namespace;
     return there && selects(podSelector, peer.labels);
   });
+}
+
+const addresses = { internet: "203.0.113.10", pods: ["10.244.0.10", "fd00:10:244::a"] };
+
+function matchesBlock({ cidr, except = [] }: { cidr: string; except?: string[] }, peer: Peer): boolean {
+  const covers = (address: string) =>
+    contains(cidr, address) && !except.some((range) => contains(range, address));
+  if (!isPod(peer)) return covers(peer === "outside" ? addresses.internet : peer.address);
+  // Calico applies such a block to pods, and Cilium does not.
+  if (addresses.pods.some(covers)) throw new Error("cannot evaluate ipBlock with addresses of pods");
+  return false;
+}
+
+function contains(range: string, address: string): boolean {
+  const [network, length] = range.split("/") as [string, string];
+  if (isIPv6(network) !== isIPv6(address)) return false;
+  const family = isIPv6(address) ? "ipv6" : "ipv4";
+  const list = new BlockList();
+  list.addSubnet(network, Number(length), family);
+  return list.check(address, family);
 }

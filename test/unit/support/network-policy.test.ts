@@ -45,10 +45,11 @@ test("a peer without a namespace selector is of the policy's namespace", () => {
   assert.ok(allows([policy({ ingress: [{ from: [fromB] }] })], { ...connection, from: stranger }));
 });
 
-test("ports go by number and protocol, or by their name in the pod", () => {
+test("ports go by number and protocol, and names are refused", () => {
   const take = (port: unknown, protocol?: string) => [policy({ ingress: [{ ports: [{ port, protocol }] }] })];
-  assert.ok(allows(take("http"), connection));
-  assert.ok(!allows(take("https"), connection));
+  assert.ok(allows(take(80), connection));
+  assert.ok(!allows(take(81), connection));
+  assert.throws(() => allows(take("http"), connection), /named port http/);
   assert.ok(!allows(take(80, "UDP"), connection));
   assert.ok(allows(take(80, "UDP"), { ...connection, protocol: "UDP" }));
 });
@@ -58,6 +59,26 @@ test("the internet is no pod", () => {
   const take = [policy({ ingress: [{ from: [internet] }] })];
   assert.ok(allows(take, { ...connection, from: "outside" }));
   assert.ok(!allows(take, connection));
+});
+
+test("an ipBlock matches the addresses in its range but not its exceptions", () => {
+  const take = [
+    policy({ ingress: [{ from: [{ ipBlock: { cidr: "10.1.0.0/16", except: ["10.1.2.0/24"] } }] }] }),
+  ];
+  const from = (address: string) => allows(take, { ...connection, from: { address } });
+  assert.deepEqual(["10.1.1.1", "10.1.2.1", "10.2.0.1", "fd00::1"].map(from), [true, false, false, false]);
+  assert.ok(!allows(take, { ...connection, from: "outside" }));
+});
+
+test("a host-network pod matches no peer, is not isolated, and reaches the pods of its own node", () => {
+  const host = { ...client, hostNetwork: true, node: "one" };
+  const from = [{ podSelector: {} }, { namespaceSelector: {} }, { ipBlock: { cidr: "10.0.0.0/24" } }];
+  const take = [policy({ ingress: [{ from }] })];
+  assert.ok(!allows(take, { from: host, to: { ...server, node: "two" }, port: 80 }));
+  assert.ok(allows(take, { from: host, to: { ...server, node: "one" }, port: 80 }));
+  const open = [policy({ policyTypes: ["Ingress", "Egress"], ingress: [{}] })];
+  assert.ok(allows(open, { ...connection, from: host }));
+  assert.ok(allows([policy({})], { from: stranger, to: host, port: 80 }));
 });
 
 test("what cannot be evaluated is an error", () => {
