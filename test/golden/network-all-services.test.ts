@@ -15,6 +15,7 @@ const everything: Overlay = { "genestack:services": serviceNames, "genestack:mon
 const hostNetwork: Overlay = {
   ...everything,
   "genestack:gateway": { certificate: { authority: {} } },
+  "genestack:database": { maxConnections: 2500 },
   "genestack:neutron": { providerNetworks: { rack: { bridge: "br-rack" } } },
   "genestack:nova": { compute: { driver: "libvirt" } },
   "genestack:glance": { config: { "glance-api.conf": { DEFAULT: { use_keystone_limits: true } } } },
@@ -85,7 +86,7 @@ const callers: Record<string, string[]> = {
   "exporters-ovn": words("ovn-nb-0 ovn-sb-0"),
 };
 
-/** The same for workloads that only some of the clouds have. */
+/** The same for workloads that only some of the clouds have. The one with internalTls has them all. */
 const optionalCallers: Record<string, string[]> = {
   "cinder-volume-lvm": words("glance-api nova-api barbican-api"),
   "masakari-instancemonitor": ["masakari-api"],
@@ -138,7 +139,9 @@ for (const [title, stack, overlay] of clouds)
     });
 
     test("workloads reach the services that they call", () => {
-      const present = Object.entries(optionalCallers).filter(([name]) => find(name));
+      const present = Object.entries(optionalCallers).filter(
+        ([name]) => find(name) || "genestack:internalTls" in overlay,
+      );
       const failures = [...Object.entries(callers), ...present].flatMap(([name, services]) =>
         blocked(find(name) ?? assert.fail(`there is no workload ${name}`), services.map(addressOf)),
       );

@@ -42,7 +42,8 @@ export function addressesOf(pod: RunsPods, objects: KubeObject[]): string[] {
     .flatMap((text) => text.split("\n"))
     .filter((line) => !unused.some((option) => line.startsWith(option)));
   const text = [...commands, ...variables.map(({ value = "" }) => value), ...lines].join("\n");
-  const found = [...text.matchAll(/([a-z0-9.-]+\.openstack\.svc)[: ](\d+)/g)];
+  // Probes give the port as the next argument; a shorter number there is a count.
+  const found = [...text.matchAll(/([a-z0-9.-]+\.openstack\.svc)(?::| (?=\d{4}))(\d+)/g)];
   return [...new Set(found.map(([, host, port]) => `${host}:${port}`))];
 }
 
