@@ -27,6 +27,8 @@ const volume = z
     files: z.array(z.string()).min(1).optional().describe("Names in `files`."),
     executable: z.literal(true).optional().describe("Whether the files are programs."),
     secret: z.string().optional().describe("A Secret, one file per key."),
+    keys: z.array(z.string()).min(1).optional().describe("The only keys of the Secret to mount."),
+    optional: z.literal(true).optional().describe("Whether pods start without the Secret or its keys."),
     claim: name.optional().describe("Name in `claims`."),
     of: name.optional().describe("Another service whose claim it is."),
     perPod: z
@@ -131,6 +133,11 @@ const workload = pod.extend({
   nodes: z
     .strictObject({
       labels: labels.optional(),
+      anyOf: z
+        .array(labels)
+        .min(1)
+        .optional()
+        .describe("A node must also match one of these sets of labels."),
       without: z.array(labels).optional(),
       onePerNode: z.literal(true).optional().describe("No node has two of its pods."),
     })
@@ -208,7 +215,7 @@ const workload = pod.extend({
     .string()
     .regex(/^[1-9][0-9]*%?$/)
     .optional()
-    .describe("Of a DaemonSet: how many of its nodes may be updated at the same time; default 1."),
+    .describe("Of a DaemonSet: how many of its nodes may be updated at the same time; default 10%."),
   minReadySeconds: z
     .int()
     .min(1)
