@@ -142,6 +142,7 @@ export class Cloud extends pulumi.ComponentResource {
       {
         ...{ namespace: "openstack", priorityClassName },
         ...{ image: image.memcached, replicas, memory, patches },
+        proxyImage: image.haproxy,
         tls: internalTls && {
           ...{ proxyImage: image.haproxy, certificate: cacheCertificate!.secret, trust: internalTls.trust },
         },

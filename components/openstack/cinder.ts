@@ -174,6 +174,8 @@ export function cinder({
       api: wsgi("cinder.wsgi.wsgi:initialize_application", {
         port: 8776,
         health: "/healthcheck",
+        // tooz connects at startup and does not retry.
+        awaitsDatabase: true,
         // For a volume that is being attached.
         env: [locksInDatabase("cinder", { database, internalTls })],
         // Last in an upgrade: it would accept requests that the others cannot carry out yet.

@@ -110,6 +110,8 @@ export function heat({
       "zaqar",
       "blazar",
     ],
+    // OS::Heat::Stack calls the public endpoint, as [clients_heat] says.
+    callsGateway: true,
     config: config("heat", {
       "heat.conf": {
         DEFAULT: {

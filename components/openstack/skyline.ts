@@ -122,6 +122,8 @@ export function skyline({
         ],
         port: apiPort,
         health: "/docs",
+        // Its connection pool opens at startup and does not retry.
+        awaitsDatabase: true,
         ...programs,
       },
     },

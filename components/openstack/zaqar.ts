@@ -78,6 +78,8 @@ export function zaqar(args: ZaqarSurroundings) {
     peers: store.peers,
     // Where subscribers are told.
     web: { ports: [80, 443] },
+    // A subscriber may be a signal URL of Heat.
+    callsGateway: true,
     config: config("zaqar", {
       "zaqar.conf": {
         // By default it asks nobody who he is.

@@ -24,6 +24,7 @@ test("one workload needs little to be said", async () => {
     "ConfigMap",
     "Deployment",
     "NetworkPolicy",
+    "NetworkPolicy",
     "PodDisruptionBudget",
     "Service",
     "ServiceAccount",

@@ -1,3 +1,4 @@
+import { awaitConnections, ovnTarget } from "../await-connections";
 import type { Ovn, OvnArgs } from "../ovn";
 import { programs, programText, pythonCommand } from "../program";
 import {
@@ -39,7 +40,10 @@ export function ovnValues(args: Args): ServiceValues {
     northd: northd(args),
     ...host(args),
   };
-  const jobs = { identity: { ...identity, image: images.openstack }, schema: schema(args) };
+  const jobs = {
+    identity: { ...identity, image: images.openstack },
+    schema: awaitConnections(schema(args), [args.northbound, args.southbound].map(ovnTarget)),
+  };
   const pods: PodValues[] = [...Object.values(workloads), ...Object.values(jobs)];
   const programs = pods.flatMap((pod) => pod.volumes?.programs?.files ?? []);
   return values.parse({

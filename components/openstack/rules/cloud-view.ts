@@ -9,7 +9,7 @@ export interface CloudView {
   region: string;
   database: { host: string; maxConnections: number };
   queue: { host: string; port: number };
-  cache: { servers: string[] };
+  cache: { servers: string[]; nodeServers?: string[] };
   keystone?: { internalUrl: string; publicUrl: string };
   /** Those that are deployed. */
   services: ServiceView[];

@@ -87,7 +87,9 @@ export const sameCache: Rule = {
   broken: (cloud) => {
     const all = cloud.cache.servers.join(",");
     const message = `must be ${all}, in this order`;
-    const isAll = (reading: Reading) => itemsOf(reading).join(",") === all;
+    // Host-network pods list the same memcached pods through the proxy on their node.
+    const lists = [all, cloud.cache.nodeServers?.join(",")];
+    const isAll = (reading: Reading) => lists.includes(itemsOf(reading).join(","));
     return [
       ...forServices(cloud, (service) =>
         readings(service, "cache", "enabled").some(isOn)

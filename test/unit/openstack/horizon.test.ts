@@ -82,7 +82,7 @@ test("it reaches Keystone and the services that it shows, inside the cloud", () 
   assert.match(files["local_settings.py"]!, /^OPENSTACK_ENDPOINT_TYPE = "internalURL"$/m);
   assert.deepEqual(
     egress,
-    [11211, 5000, 8774, 8776].map((port) => ({ port, namespace: "openstack" })),
+    [11211, 5000, 8080, 8774, 8776].map((port) => ({ port, namespace: "openstack" })),
   );
 });
 
