@@ -1,4 +1,5 @@
 import digests from "./digests.json";
+import { type ImageName, publishedBuild, publishedReference, tableReleases } from "./image-table";
 import type { Component, Release } from "./versions";
 
 /** Image references of everything that the cloud runs. */
@@ -105,11 +106,9 @@ export function pinned(reference: string): string {
   return digest === undefined ? reference : `${reference}@${digest}`;
 }
 
-/** Whether a public registry has the image of a component, as far as that is known. */
-export function isPublished(component: Component, release: Release): boolean {
-  // The workflow that publishes Skyline's images knows no such release:
-  // https://github.com/rackerlabs/genestack-images/blob/main/.github/workflows/container-build-skyline.yaml
-  return component !== "skyline" || release !== "2025.2";
+/** Whether a public registry has the image of a component. A release that the table does not cover may have one. */
+export function isPublished(component: ImageName, release: Release): boolean {
+  return !tableReleases.includes(release) || publishedBuild(component, release) !== undefined;
 }
 
 /**
@@ -166,33 +165,14 @@ export function images(registry = ""): Images {
   };
 }
 
-const genestackImages = "ghcr.io/rackerlabs/genestack-images";
-
-/**
- * openstack-helm's registry has Skyline from 2025.1 on only, and no more of what measures and rates at 2024.1; its Octavia lacks
- * the provider for OVN, its Magnum the driver for Cluster API, its Zaqar the client of Redis.
- */
-const ofGenestack = new Set<Component>([
-  ...(["skyline", "octavia", "magnum"] as const),
-  ...(["ceilometer", "cloudkitty", "blazar", "freezer", "zaqar"] as const),
-]);
-
-function openstackImage(component: Component, release: Release, registry: string): string {
-  if (registry !== "") return `${registry}/${component === "skyline" ? "skyline" : "openstack"}:${release}`;
-  // Gnocchi is released by itself, and works with any release.
-  if (component === "gnocchi") return `${genestackImages}/gnocchi:4.7-latest`;
-  if (ofGenestack.has(component)) return `${genestackImages}/${component}:${release}-latest`;
-  // openstack-helm has no images of 2025.2 and later on Ubuntu 22.04 (jammy).
-  return `quay.io/airshipit/${component}:${release}-ubuntu_${release < "2025.2" ? "jammy" : "noble"}`;
+function openstackImage(name: ImageName, release: Release, registry: string): string {
+  if (registry === "") return publishedReference(name, release);
+  return `${registry}/${name === "skyline" ? "skyline" : "openstack"}:${release}`;
 }
 
 /** The image with masakari-monitors, which public registries have apart from Masakari. */
 export const monitorsImage = (release: Release, registry: string): string =>
-  pinned(
-    registry === ""
-      ? `${genestackImages}/masakari-monitors:${release}-latest`
-      : openstackImage("masakari", release, registry),
-  );
+  pinned(openstackImage("masakari-monitors", release, registry));
 
 /** The image with the disk of Octavia's amphorae, named by the version of their agent. No public registry has one. */
 export const amphoraImage = (registry: string): string | undefined =>

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import digests from "../../../releases/digests.json";
-import { images, isPublished, pinned, publishedAs } from "../../../releases/images";
+import { images, isPublished, monitorsImage, pinned, publishedAs } from "../../../releases/images";
 
 test("A registry of one's own has one image for all services of a release, and one for Skyline", () => {
   const { openstack } = images("registry.example.org/cloud");
@@ -58,12 +58,31 @@ test("The recorded digests are in order, each of a reference without one", () =>
 test("A published image can stand in for one of a registry of one's own, but not for all services of a release", () => {
   assert.match(publishedAs("libvirt:11.3")!, /^docker\.io\/openstackhelm\/libvirt:2024\.1-ubuntu_jammy/);
   assert.match(publishedAs("skyline:2025.1")!, /\/skyline:2025\.1-latest/);
-  assert.equal(publishedAs("skyline:2025.2"), undefined);
+  assert.equal(publishedAs("skyline:2024.1"), undefined);
   assert.equal(publishedAs("openstack:2025.2"), undefined);
 });
 
-test("Of Skyline 2025.2 no registry has an image", () => {
-  assert.equal(isPublished("skyline", "2025.2"), false);
+test("A release that no job built is not published; one that the table does not cover may be", () => {
+  assert.equal(isPublished("skyline", "2024.1"), false);
+  assert.equal(isPublished("octavia", "2025.2"), false);
   for (const release of ["2024.2", "2025.1", "2026.1"]) assert.ok(isPublished("skyline", release));
   assert.ok(isPublished("nova", "2025.2"));
+  assert.ok(isPublished("octavia", "2099.1"));
+});
+
+test("Where the usual publisher never built a release, another publisher's image is used", () => {
+  const { openstack } = images();
+  assert.equal(openstack("masakari", "2024.1"), "docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy");
+  assert.equal(openstack("masakari", "2025.1"), "quay.io/airshipit/masakari:2025.1-ubuntu_jammy");
+  assert.equal(openstack("ceilometer", "2024.1"), "quay.io/airshipit/ceilometer:2024.1-ubuntu_jammy");
+  assert.equal(openstack("freezer", "2025.2"), "quay.io/airshipit/freezer-api:2025.2-ubuntu_noble");
+  assert.equal(monitorsImage("2024.2", ""), "docker.io/openstackhelm/masakari-monitors:2024.2-ubuntu_jammy");
+});
+
+test("Gnocchi has one image for every release", () => {
+  for (const release of ["2024.1", "2099.1"])
+    assert.equal(
+      images().openstack("gnocchi", release),
+      "ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest",
+    );
 });
