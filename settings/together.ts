@@ -1,8 +1,7 @@
 import { isIPv4 } from "node:net";
 import { UserError } from "../components/error";
 import type { Footprint } from "./footprints";
-import { isPublished } from "../releases/images";
-import { amphoraImageOf, hasAmphorae, releaseOf } from "./images";
+import { amphoraImageOf, hasAmphorae } from "./images";
 import type { Settings } from "./schema";
 
 /** Refuses choices that are right each by itself, and do not work together. */
@@ -12,7 +11,7 @@ export function checkTogether(settings: Settings, footprint: Footprint): void {
   checkVolumes(settings, footprint);
   checkAmphorae(settings, footprint);
   checkMachineNetwork(settings, footprint);
-  checkImages(settings);
+  checkRegistryLogin(settings);
 }
 
 function checkGateway({ gateway, domain }: Settings): void {
@@ -90,18 +89,9 @@ function checkMachineNetwork(
     );
 }
 
-function checkImages(settings: Settings): void {
-  const { imageRegistry, imageRegistryLogin, services } = settings;
-  if (imageRegistry !== "") return;
-  if (imageRegistryLogin.username !== undefined)
+function checkRegistryLogin({ imageRegistry, imageRegistryLogin }: Settings): void {
+  if (imageRegistry === "" && imageRegistryLogin.username !== undefined)
     throw new UserError("genestack:imageRegistryLogin has no registry to log in to", {
       remedy: "set genestack:imageRegistry, or remove the log-in",
     });
-  for (const service of services) {
-    const release = releaseOf(settings, service);
-    if (settings[service].image !== undefined || isPublished(service, release)) continue;
-    throw new UserError(`genestack:${service}: no public registry has an image of ${service} ${release}`, {
-      remedy: `set another release; or build an image, and name it in genestack:${service}.image`,
-    });
-  }
 }

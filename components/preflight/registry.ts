@@ -17,21 +17,32 @@ const accept = [
   "application/vnd.docker.distribution.manifest.v2+json",
 ].join(", ");
 
+/** What a registry says about an image. */
+export interface Answer {
+  /** Undefined if the registry does not say: it is unreachable, or it wants credentials. */
+  exists?: boolean;
+  finding?: Finding;
+}
+
 /**
  * Asks the registries whether they have the images, as nodes will:
  * https://distribution.github.io/distribution/spec/api/ What only the nodes can reach is left to them.
  */
 export async function checkImages(references: string[], login?: Login): Promise<Finding[]> {
-  const answers = await Promise.all(references.map((reference) => ask(reference, login)));
-  const findings = answers.flatMap((answer) => answer ?? []);
-  // What is wrong with a registry is so for each of its images.
-  return [...new Map(findings.map((finding) => [finding.what, finding])).values()];
+  const answers = await Promise.all(references.map((reference) => askRegistry(reference, login)));
+  return distinctFindings(answers.flatMap(({ finding }) => finding ?? []));
 }
 
-async function ask(reference: string, login: Login | undefined): Promise<Finding | undefined> {
+/** Reports a registry's problem once, not for each of its images. */
+export const distinctFindings = (findings: Finding[]): Finding[] => [
+  ...new Map(findings.map((finding) => [finding.what, finding])).values(),
+];
+
+/** Asks the registry of one image for its manifest. */
+export async function askRegistry(reference: string, login?: Login): Promise<Answer> {
   const [, host = "", name, tag, digest] = /^([^/]+)\/(.+?)(?::([^/:@]+))?(?:@(.+))?$/.exec(reference) ?? [];
   // RFC 6762 keeps these names from the DNS.
-  if (/\.local(:\d+)?$/.test(host)) return undefined;
+  if (/\.local(:\d+)?$/.test(host)) return {};
   // As containerd does, for nobody listens in there.
   const scheme = /^(localhost|127\.[0-9.]+)(:|$)/.test(host) ? "http" : "https";
   const server = host === "docker.io" ? "registry-1.docker.io" : host;
@@ -42,25 +53,32 @@ async function ask(reference: string, login: Login | undefined): Promise<Finding
     status = await statusOf(url, own);
   } catch (error) {
     return {
-      what: `the registry ${host} does not answer from here (${causeOf(error)})`,
-      remedy: "check its name, and that the nodes reach it",
-      blocks: "nothing",
+      finding: {
+        what: `the registry ${host} does not answer from here (${causeOf(error)})`,
+        remedy: "check its name, and that the nodes reach it",
+        blocks: "nothing",
+      },
     };
   }
   if (status === 404)
     return {
-      what: `there is no image ${reference}`,
-      remedy: "check its name and tag; `genestack images push` and `mirror` fill a registry of your own",
-      blocks: "every update",
+      exists: false,
+      finding: {
+        what: `there is no image ${reference}`,
+        remedy: "check its name and tag; `genestack images push` and `mirror` fill a registry of your own",
+        blocks: "every update",
+      },
     };
   // Nodes may have log-ins of their own.
   if (own && (status === 401 || status === 403))
     return {
-      what: `the registry ${host} refuses the user ${own.username} for ${name}`,
-      remedy: "correct genestack:imageRegistryLogin, or let the user read there",
-      blocks: "every update",
+      finding: {
+        what: `the registry ${host} refuses the user ${own.username} for ${name}`,
+        remedy: "correct genestack:imageRegistryLogin, or let the user read there",
+        blocks: "every update",
+      },
     };
-  return undefined;
+  return status === 200 ? { exists: true } : {};
 }
 
 /** The status of an image, after the log-in that the registry asks for: that of `login`, or anybody's. */

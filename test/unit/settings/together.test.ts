@@ -23,17 +23,6 @@ test("volumes that are files of the cluster are refused where servers run on sev
   check({ cinder: { backends: { nfs } } }, "base");
 });
 
-test("a service that no public registry has an image of is refused, with what to do", () => {
-  const skyline = { release: "2025.2" };
-  assert.throws(
-    () => check({ skyline }),
-    /genestack:skyline: no public registry has an image of skyline 2025\.2/,
-  );
-  check({ skyline: { ...skyline, image: "registry.example.org/skyline:1" } });
-  check({ skyline, imageRegistry: "registry.example.org" });
-  check({ skyline, services: ["keystone"] });
-});
-
 test("a log-in without a registry is refused", () => {
   const imageRegistryLogin = { username: "puller", password: "s3cret" };
   assert.throws(() => check({ imageRegistryLogin }), /remedy: set genestack:imageRegistry/);
