@@ -1,0 +1,95 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { debianImages, registry } from "../../../local/images/definitions";
+import { project } from "../../../local/paths";
+import {
+  type Contents,
+  type ImageName,
+  ownLibvirt,
+  ownOpenstack,
+  publishedBuild,
+  publishedBuilds,
+  publishedLibvirt,
+  type Software,
+  tableReleases,
+} from "../../../releases/image-table";
+import { type Component, versions } from "../../../releases/versions";
+
+const names = Object.keys(publishedBuilds) as ImageName[];
+
+test("Every default release has a published image, and no release has two", () => {
+  for (const [name, release] of Object.entries(versions))
+    assert.ok(publishedBuild(name as Component, release), name);
+  for (const name of names) {
+    const releases = publishedBuilds[name].flatMap((build) => build.releases);
+    assert.deepEqual(releases, [...new Set(releases)], name);
+  }
+});
+
+/** The Debian or Python package that provides each. */
+const packageOf: Record<Software, string> = {
+  boto3: "boto3",
+  "Ceph client": "python3-rbd",
+  cryptography: "cryptography",
+  iscsiadm: "open-iscsi",
+  "libvirt-python": "python3-libvirt",
+  lvm2: "lvm2",
+  "magnum-capi-helm": "magnum-capi-helm",
+  mkisofs: "genisoimage",
+  "mount.nfs": "nfs-common",
+  "python-memcached": "python-memcached",
+  "QEMU's rbd driver": "qemu-block-extra",
+  swtpm: "swtpm",
+};
+
+test("The table agrees with the definitions of the images that this project builds", () => {
+  const imagesNamed = (name: string) =>
+    debianImages.filter(({ reference }) => reference.startsWith(`${registry}/${name}:`));
+  assert.deepEqual(
+    imagesNamed("openstack").map(({ python }) => python),
+    ownOpenstack.releases,
+  );
+  const table: Record<string, Contents> = { openstack: ownOpenstack, libvirt: ownLibvirt };
+  for (const [name, { has = [], lacks = [] }] of Object.entries(table))
+    for (const { reference, packages, python } of imagesNamed(name)) {
+      const lock = python ? readFileSync(join(project, `local/requirements/${python}.txt`), "utf8") : "";
+      const installed = [...packages, ...(lock.match(/^[\w.-]+(?===)/gm) ?? [])];
+      const present = [...has, ...lacks].filter((software) => installed.includes(packageOf[software]));
+      assert.deepEqual(present, has, reference);
+    }
+});
+
+/** The body of the table in docs/images.md whose header starts with `first`, without padding. */
+function documentedRows(first: string): string[] {
+  const blocks = readFileSync(join(project, "docs/images.md"), "utf8").split("\n\n");
+  const table = blocks.find((block) => block.startsWith(`| ${first} `)) ?? "";
+  return table.trim().replace(/ +/g, " ").split("\n").slice(2);
+}
+
+const row = (cells: string[]): string => `| ${cells.join(" | ")} |`;
+
+test("docs/images.md lists the publisher of every image and release", () => {
+  const publisher = (name: ImageName, release: string): string =>
+    publishedBuild(name, release)?.publisher.split("/")[1] ?? "none";
+  const rows = names.map((name) => row([name, ...tableReleases.map((release) => publisher(name, release))]));
+  assert.deepEqual(documentedRows("component"), rows);
+});
+
+test("docs/images.md lists what the images contain", () => {
+  const contentRow = (name: string, releases: string[], { has, lacks, unconfirmed }: Contents): string[] => {
+    const lists = [has, lacks, unconfirmed];
+    if (lists.every((list) => list === undefined)) return [];
+    const scope = releases.length === tableReleases.length ? "all" : releases.join(", ");
+    return [row([name, scope, ...lists.map((list) => list?.join(", ") ?? "-")])];
+  };
+  assert.deepEqual(documentedRows("image"), [
+    ...names.flatMap((name) =>
+      publishedBuilds[name].flatMap((build) => contentRow(name, build.releases, build)),
+    ),
+    ...contentRow("libvirt", tableReleases, publishedLibvirt),
+    ...contentRow("openstack (built here)", ownOpenstack.releases, ownOpenstack),
+    ...contentRow("libvirt (built here)", tableReleases, ownLibvirt),
+  ]);
+});
