@@ -1,7 +1,10 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../releases/catalogue/types";
-import { environmentName } from "./configuration";
+import { warn } from "../warn";
+import { type Configuration, environmentName, type Groups, mergeConfiguration } from "./configuration";
 import type { Claim, ServiceDescription } from "./description";
+import { openStoreWarnings, storesEgress } from "./glance/egress";
+import { checkLocationsHidden, showsDirectUrl } from "./glance/locations";
 import { home, type ImageStores, store, storeGroups, usualStores } from "./glance/stores";
 import { keyManager, keyManagerClient } from "./key-manager";
 import { environment, noClients, portBehindProxy } from "./program";
@@ -25,8 +28,19 @@ export interface GlanceArgs<Given = {}> extends OpenStackServiceArgs<Checked<"gl
 export class Glance<const Given = {}> extends OpenStackService {
   constructor(name: string, args: GlanceArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Glance", name, glance(args), args, opts);
+    for (const message of openStoreWarnings(args.stores ?? usualStores, userOptions(args)))
+      warn(message, this);
   }
 }
+
+/** The options of glance-api.conf that the user has set. */
+const userOptions = ({
+  config = {},
+  unchecked = {},
+}: {
+  config?: object;
+  unchecked?: Configuration;
+}): Groups => mergeConfiguration(config as Configuration, unchecked)["glance-api.conf"] ?? {};
 
 const manage = `${environment}/bin/glance-manage`;
 const port = 9292;
@@ -37,22 +51,38 @@ export function glance({
   region,
   publicUrl,
   config: given,
+  unchecked,
+  policies,
   keystone,
   workers = 1,
   webServers,
   internalTls,
-}: Pick<GlanceArgs, "storage" | "stores" | "region" | "publicUrl" | "config" | "workers" | "webServers"> & {
+}: Pick<
+  GlanceArgs,
+  | "storage"
+  | "stores"
+  | "region"
+  | "publicUrl"
+  | "config"
+  | "unchecked"
+  | "policies"
+  | "workers"
+  | "webServers"
+> & {
   keystone?: { internalUrl: string };
   internalTls?: object;
 }) {
+  const options = userOptions({ config: given, unchecked });
+  checkLocationsHidden(stores, options, policies);
   const keepsFiles = Object.values(stores).some(({ type }) => type === "file");
   const claims: Record<string, Claim> = keepsFiles ? { images: storage } : {};
   // No certificate has the address of a pod, so they speak to each other behind their proxies then.
   const peerPort = internalTls ? portBehindProxy(port) : port;
   const { enabled_backends, groups } = storeGroups(stores);
-  const { texts, volumes, env, egress } = together(
+  const { texts, volumes, env } = together(
     Object.entries(stores).map(([name, chosen]) => store(name, chosen).access),
   );
+  const { egress, publicPorts } = storesEgress(stores);
   return {
     name: "glance",
     catalog: [{ type: "image", name: "glance", workload: "api" }],
@@ -93,10 +123,9 @@ export function glance({
         command: [manage, "db", "purge", "--age_in_days", "30", "--max_rows", "10000"],
       },
     },
-    // Wherever the stores are: they have names, whose addresses only the cluster knows.
     egress,
     // Images are also imported from web servers, when a user asks.
-    web: { ports: [80, 443], private: webServers },
+    web: { ports: [...new Set([80, 443, ...publicPorts])], private: webServers },
     // Barbican, and the pod that an image was sent to, where another one imports it.
     peers: [9311, ...(keepsFiles ? [] : [peerPort])],
     config: config("glance", {
@@ -113,8 +142,8 @@ export function glance({
           enabled_backends,
           enabled_import_methods: ["glance-direct", "web-download", "copy-image"],
           node_staging_uri: `file://${home}/staging`,
-          // Cinder and Nova clone what lies in Ceph beside their own, instead of copying it.
-          show_image_direct_url: Object.values(stores).some(({ type }) => type === "rbd"),
+          // Lets Cinder clone an image in Ceph instead of copying it.
+          show_image_direct_url: showsDirectUrl(stores, options),
         },
         // A green thread per request, and one processor for all of them: few are in the database at once, others wait.
         database: { max_pool_size: 2, max_overflow: 4 },

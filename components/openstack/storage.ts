@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Claim, Pod, Workload } from "./description";
+import type { Claim, Pod, ServiceDescription, Workload } from "./description";
 
 /* Storage that several services use, as settings name it, and what their pods need for it. Credentials are Secrets that
    the operator makes in the namespace of the services. */
@@ -9,7 +9,7 @@ export interface Access extends Pick<Pod, "env" | "volumes" | "host" | "privileg
   /** Further files of the service. */
   texts?: Record<string, string>;
   claims?: Record<string, Claim>;
-  egress?: (number | [first: number, last: number])[];
+  egress?: ServiceDescription["egress"];
   nodes?: Workload["nodes"];
 }
 
@@ -60,15 +60,20 @@ export const s3Bucket = z.strictObject({
 });
 export type S3Bucket = z.output<typeof s3Bucket>;
 
+/** The TCP port of an object store's URL. */
+export function endpointPort(endpoint: string): number {
+  const { protocol, port } = new URL(endpoint);
+  return Number(port || (protocol === "http:" ? 80 : 443));
+}
+
 /** Access to an object store, given the variables for its two keys. */
 export function s3(
   { endpoint, secret }: S3Bucket,
   variables: { accessKey: string; secretKey: string },
 ): Access {
-  const { protocol, port } = new URL(endpoint);
   return {
     env: Object.entries(variables).map(([key, name]) => ({ name, secret, key })),
-    egress: [Number(port || (protocol === "http:" ? 80 : 443))],
+    egress: [endpointPort(endpoint)],
   };
 }
 

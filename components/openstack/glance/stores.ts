@@ -2,14 +2,34 @@ import { z } from "zod";
 import { environmentName, type Groups } from "../configuration";
 import { type Access, ceph, cephPool, s3, s3Bucket } from "../storage";
 
+/**
+ * Address ranges of an object store, to which the NetworkPolicy limits its ports. An empty list means that it is on the
+ * Internet. Default: the IP address or Kubernetes Service in `endpoint`; otherwise any address.
+ */
+const cidrs = z
+  .array(
+    z
+      .string()
+      .refine(
+        (range) => [z.cidrv4(), z.cidrv6()].some((type) => type.safeParse(range).success),
+        "a CIDR such as 10.1.2.0/24, or 10.1.2.3/32 for a single address",
+      ),
+  )
+  .optional();
+
 /** What holds images. */
 export const imageStore = z.discriminatedUnion("type", [
   /** The service's own volume, see `storage`. */
   z.strictObject({ type: z.literal("file") }),
-  s3Bucket.extend({ type: z.literal("s3") }),
+  s3Bucket.extend({ type: z.literal("s3"), cidrs }),
   cephPool.extend({ type: z.literal("rbd") }),
   /** A container of Swift. The Secret has a file `swift-store.conf` with a section [default] that says whose. */
-  z.strictObject({ type: z.literal("swift"), container: z.string().min(1), secret: z.string().min(1) }),
+  z.strictObject({
+    type: z.literal("swift"),
+    container: z.string().min(1),
+    secret: z.string().min(1),
+    cidrs,
+  }),
 ]);
 export type ImageStore = z.output<typeof imageStore>;
 export type ImageStores = Record<string, ImageStore>;
@@ -60,10 +80,7 @@ export function store(name: string, chosen: ImageStore): Store {
           swift_store_create_container_on_put: true,
           swift_store_endpoint_type: "internalURL",
         },
-        access: {
-          volumes: { [`swift-${name}`]: { path: folder, secret: chosen.secret } },
-          egress: [80, 443, 8080],
-        },
+        access: { volumes: { [`swift-${name}`]: { path: folder, secret: chosen.secret } } },
       };
     }
   }
