@@ -10,6 +10,18 @@ const script = programText("await-connections.sh").replace(/^#.*\n/gm, "");
 /** Init containers run in the order of their names, so this one is first. */
 const name = "await-connections";
 
+const command = (seconds: number, targets: string[]): string[] => [
+  "bash",
+  "-c",
+  script,
+  name,
+  `${seconds}`,
+  ...targets,
+];
+
+/** Waits for a service that may be installed later in the same update. After ten minutes it says so, and is restarted. */
+export const untilListening = (host: string, port: number): string[] => command(600, [`${host}:${port}`]);
+
 /** The chart's default user. */
 const unprivileged = { user: 42424 };
 
@@ -23,7 +35,7 @@ const unprivileged = { user: 42424 };
 export function awaitConnections<Pod extends PodValues>(pod: Pod, targets: string[], image?: string): Pod {
   if (targets.length === 0) return pod;
   const container = {
-    command: ["bash", "-c", script, name, `${deadline}`, ...targets],
+    command: command(deadline, targets),
     ...(pod.image && image ? { image } : {}),
     ...(pod.privileges ? { privileges: unprivileged } : {}),
   };

@@ -2,7 +2,8 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../releases/catalogue/types";
 import { environmentName } from "./configuration";
 import { consumer, type ServiceDescription, wsgi } from "./description";
-import { environment, PROGRAMS, pythonCommand, untilListening } from "./program";
+import { environment, PROGRAMS, pythonCommand } from "./program";
+import { untilListening } from "./await-connections";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "./service";
 import { serviceDomain, serviceProject } from "./shared-config";
 

@@ -5,7 +5,8 @@ import { environmentName, renderYaml } from "./configuration";
 import { consumer, type ServiceDescription, type Workload } from "./description";
 import type { Compute } from "./nova/compute";
 import { libvirtReader, readOnlyUri } from "./nova/libvirt-reader";
-import { isRecent, pythonCommand, untilListening } from "./program";
+import { isRecent, pythonCommand } from "./program";
+import { untilListening } from "./await-connections";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "./service";
 import { serviceLogin } from "./shared-config";
 

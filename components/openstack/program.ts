@@ -23,12 +23,6 @@ export const isRecent = (path: string, minutes = 2): string[] => [
   `test -n "$(find ${path} -mmin -${minutes})"`,
 ];
 
-/** The command that ends once something listens on a port. */
-export const untilListening = (host: string, port: number): string[] => [
-  ...["sh", "-c"],
-  `until ${python} -c 'import socket; socket.create_connection(("${host}", ${port}), 2)'; do sleep 2; done`,
-];
-
 /** The command that ends once no client is connected to a port of its pod, and none comes any more. */
 export const noClients = (port: number): string[] => ["sh", `${PROGRAMS}/no-clients.sh`, `${port}`];
 

@@ -1,5 +1,4 @@
 import * as pulumi from "@pulumi/pulumi";
-import { imagesOf } from "../../settings/images";
 import { DEFAULT_KUBE_VERSION } from "../chart";
 import type { CloudArgs } from "../cloud";
 import { kubectlWith, NoCluster } from "../cluster/kubectl";
@@ -9,10 +8,10 @@ import { type Cluster, readCluster } from "./cluster";
 import { checkDomain } from "./domain";
 import type { Finding } from "./finding";
 import { checkWays } from "./gateway";
+import { imageFindings } from "./images";
 import { checkMonitoring } from "./monitoring";
 import { checkNetworkPlugin } from "./network-plugin";
 import { checkNodes } from "./nodes";
-import { checkImages } from "./registry";
 import { checkStorage } from "./storage";
 import { checkTables, checkUpgradePaths } from "./tables";
 
@@ -23,10 +22,6 @@ export type { Finding } from "./finding";
 /** All that the cluster lacks for a cloud with these settings. */
 export async function findingsOn(cluster: Cluster, chosen: Required<CloudArgs>): Promise<Finding[]> {
   const { settings } = chosen;
-  const wanted = imagesOf(settings).filter((image) => !cluster.images.includes(image));
-  const { username, password } = settings.imageRegistryLogin;
-  const [host = ""] = settings.imageRegistry.split("/");
-  const login = username && password ? { host, username, password } : undefined;
   return [
     ...checkVersion(cluster.version),
     ...(cluster.mayManage ? [] : [unprivileged]),
@@ -40,7 +35,7 @@ export async function findingsOn(cluster: Cluster, chosen: Required<CloudArgs>):
     ...checkWays(cluster, settings),
     ...checkMonitoring(cluster, settings),
     ...(cluster.apis.includes("metrics.k8s.io") ? [] : [unmeasured]),
-    ...(await checkImages(wanted, login)),
+    ...(await imageFindings(settings, cluster.images)),
   ];
 }
 
@@ -86,14 +81,15 @@ export async function preflight(
   isPrepared: boolean,
 ): Promise<Cluster | undefined> {
   const cluster = flags && (await reachable(chosen, flags));
-  if (!cluster) return undefined;
-  const isFirst = cluster.claims.length === 0;
-  const findings = await findingsOn(cluster, chosen);
+  const isFirst = !cluster || cluster.claims.length === 0;
+  const findings = await (cluster ? findingsOn(cluster, chosen) : imageFindings(chosen.settings));
   const blocks = ({ blocks }: Finding) =>
-    isFirst ? isPrepared && blocks !== "nothing" : blocks === "every update";
+    blocks === "every update" || (isFirst && isPrepared && blocks === "a first update");
   const blocking = findings.filter(blocks);
   if (blocking.length > 0)
-    throw new UserError("the cluster lacks what the cloud needs", { why: textOf(blocking) });
+    throw new UserError(`the ${cluster ? "cluster lacks" : "images lack"} what the cloud needs`, {
+      why: textOf(blocking),
+    });
   // A cloud that runs has been told.
   if (isFirst && findings.length > 0)
     void pulumi.log.warn(`the cloud will lack something: ${textOf(findings)}`);

@@ -109,7 +109,7 @@ spec:
     matchLabels: {{- include "memcached.proxySelector" . | nindent 6 }}
   updateStrategy:
     # The next one of a node serves before the last one stops.
-    rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
+    rollingUpdate: { maxSurge: 10%, maxUnavailable: 0 }
   template:
     metadata:
       labels: {{- include "memcached.proxyLabels" . | nindent 8 }}

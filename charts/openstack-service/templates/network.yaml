@@ -25,6 +25,8 @@ spec:
   podSelector:
     matchLabels: {{- include "service.all" . | nindent 6 }}
   policyTypes: [Ingress, Egress]
+  # For patches that append a rule.
+  ingress: []
   egress:
     - ports:
         - { port: 53, protocol: UDP }
@@ -55,6 +57,8 @@ spec:
   podSelector:
     matchLabels: {{- include "service.selector" (dict "root" $ "component" $name) | nindent 6 }}
   policyTypes: [Ingress]
+  # For patches that append a rule to every policy of the service.
+  egress: []
   ingress:
     {{- with $workload.port }}
     # Without `clients` from any source, host-network pods and the gateway included.

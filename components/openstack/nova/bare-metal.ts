@@ -1,7 +1,7 @@
 import { type Config, config } from "../../../releases/catalogue/types";
 import { environmentName } from "../configuration";
 import type { ServiceDescription } from "../description";
-import { untilListening } from "../program";
+import { untilListening } from "../await-connections";
 import { serviceLogin } from "../shared-config";
 import { novaCompute } from "./compute";
 
