@@ -1,8 +1,9 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../releases/catalogue/types";
+import { environmentName } from "./configuration";
 import { consumer, type ServiceDescription, wsgi } from "./description";
 import { keysPod } from "./keys";
-import { environment } from "./program";
+import { environment, importable } from "./program";
 import { OpenStackService, type OpenStackServiceArgs } from "./service";
 import { poolTimeout } from "./shared-config";
 
@@ -35,7 +36,7 @@ const domainAdmin = "heat_domain_admin";
 /** The APIs' functions have moved in 2025.1; since then requests signed as for EC2 are checked as a service as well. */
 const before2025 = {
   api: "heat.httpd.heat_api:init_application",
-  cfn: "heat.httpd.heat_api_cfn:init_application",
+  cfn: "heat_cfn:init_application",
   clients: [],
 };
 const since2025 = {
@@ -43,6 +44,34 @@ const since2025 = {
   cfn: "heat.api.cfn.wsgi:init_application",
   clients: ["ec2authtoken"],
 };
+
+const cfnRules = (rule: string, actions: string[]): Record<string, string> =>
+  Object.fromEntries(actions.map((action) => [`cloudformation:${action}`, rule]));
+
+/**
+ * Heat's defaults without `project_id:%(project_id)s`, which nobody passes: the CloudFormation API enforces with an empty
+ * target (heat/api/cfn/v1/stacks.py). The engine limits each request to the stacks of the token's project.
+ */
+const cfnPolicies = {
+  ...cfnRules("role:member", ["CreateStack", "UpdateStack", "CancelUpdateStack", "DeleteStack"]),
+  ...cfnRules("role:reader", [
+    "ListStacks",
+    "DescribeStacks",
+    "DescribeStackEvents",
+    "DescribeStackResources",
+    "ListStackResources",
+    "GetTemplate",
+    "ValidateTemplate",
+    "EstimateTemplateCost",
+  ]),
+  // Instances poll it for software deployments.
+  ...cfnRules("role:reader or role:heat_stack_user", ["DescribeStackResource"]),
+};
+
+/** Heat appends /v3/ec2tokens to Keystone's URL. That of the service catalog is public, and already ends with /v3. */
+const ec2TokensAt = (keystoneUrl: string) => ({
+  env: [{ name: environmentName("ec2authtoken", "endpoint_override"), value: keystoneUrl }],
+});
 
 export function heat({
   release,
@@ -56,6 +85,8 @@ export function heat({
   keystone?: { internalUrl: string };
 }) {
   const { api, cfn, clients } = release < "2025.1" ? before2025 : since2025;
+  const signatures =
+    release < "2025.1" ? importable("heat_cfn.py") : ec2TokensAt(keystone?.internalUrl ?? "");
   const cfnUrl = (exposed?.cfn ?? { publicUrl }).publicUrl;
   return {
     name: "heat",
@@ -70,7 +101,7 @@ export function heat({
     workloads: {
       // The engine does the work while they wait: with more threads, each request only waits longer for it.
       api: wsgi(api, { port: 8004, threads: 2, health: "/healthcheck", databases: [] }),
-      cfn: wsgi(cfn, { port: 8000, threads: 2, health: "/healthcheck", databases: [] }),
+      cfn: wsgi(cfn, { port: 8000, threads: 2, health: "/healthcheck", databases: [], ...signatures }),
       engine: consumer([`${environment}/bin/heat-engine`], {
         // Which types of resources users may have.
         enforces: "all",
@@ -80,6 +111,7 @@ export function heat({
         ],
       }),
     },
+    policies: cfnPolicies,
     identity: {
       roles: ["heat_stack_user"],
       users: { [domainAdmin]: { secret: "domain-admin", roles: ["admin"], at: { domain } } },

@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { heat } from "../../../components/openstack/heat";
 import { serviceValues } from "../../../components/openstack/service-values";
@@ -26,7 +28,7 @@ test("both APIs are served from the functions that the release has", () => {
     Object.values(valuesOf(release).workloads).flatMap(({ command }) =>
       command.filter((word) => word.startsWith("--module=")),
     );
-  const before = ["heat.httpd.heat_api", "heat.httpd.heat_api_cfn"];
+  const before = ["heat.httpd.heat_api", "heat_cfn"];
   const since = ["heat.api.openstack.wsgi", "heat.api.cfn.wsgi"];
   const expected = (modules: string[]) => modules.map((module) => `--module=${module}:init_application()`);
   assert.deepEqual(modules("2024.2"), expected(before));
@@ -117,6 +119,25 @@ test("since 2025.1 Keystone is asked about signed requests as a service", () => 
   const later = valuesOf("2025.1");
   assert.match(group("ec2authtoken", later.files["heat.conf"]!), /^username = heat$/m);
   assert.ok(names(later.workloads.cfn!).includes("OS_EC2AUTHTOKEN__PASSWORD"));
+});
+
+test("signatures are verified at Keystone's internal URL, as the service user, in every release", () => {
+  assert.ok(cfn!.volumes!.programs!.files!.includes("heat_cfn.py"));
+  assert.ok(names(cfn!).includes("PYTHONPATH"));
+  const { env } = valuesOf("2025.1").workloads.cfn!;
+  const name = "OS_EC2AUTHTOKEN__ENDPOINT_OVERRIDE";
+  assert.deepEqual(
+    env!.find((one) => one.name === name),
+    { name, value: args.keystone.internalUrl },
+  );
+});
+
+test("each CloudFormation policy is Heat's default without the project check, which has no target", () => {
+  const text = readFileSync(join(__dirname, "../../../releases/catalogue/data/policies.json"), "utf8");
+  const defaults = [...text.matchAll(/"(cloudformation:\w+)": \{.*?"default":"(.*?)"/g)].map(
+    ([, rule, check]) => [rule, check!.replaceAll(" and project_id:%(project_id)s", "").replace(/[()]/g, "")],
+  );
+  assert.deepEqual(heat({ ...args, release: "2024.1" }).policies, Object.fromEntries(defaults));
 });
 
 test("what was deleted can be looked up for a month, not for an hour", () => {
