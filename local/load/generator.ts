@@ -15,7 +15,7 @@ export interface Result {
   calls: number[];
   /** Milliseconds of the longest request, whatever came of it. */
   longest: number;
-  /** Requests that were answered with status 503 and Retry-After. */
+  /** Requests that were answered with status 429 or 503 and Retry-After. */
   refused: number;
   failures: { status: string; count: number; message: string }[];
 }

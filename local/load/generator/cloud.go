@@ -50,8 +50,8 @@ type Identity struct {
 }
 
 const (
-	// answerTime is how long a request waits for its answer.
-	answerTime = time.Minute
+	// answerTime is how long a request waits for its answer: longer than it may be queued.
+	answerTime = 3 * time.Minute
 	// tokenTime is how long a token is used; Keystone's are good for an hour.
 	tokenTime = 20 * time.Minute
 	// mostRefusals is how often a request is repeated that is not measured.
@@ -67,7 +67,7 @@ var microversions = map[string]string{
 }
 
 // errRefused says that a service has put a request off until there was no time left for it.
-var errRefused = errors.New("the service refuses requests: 503 with Retry-After")
+var errRefused = errors.New("the service refuses requests: 429 or 503 with Retry-After")
 
 func newCloud(settings Settings) *Cloud {
 	var dialer net.Dialer
@@ -127,7 +127,8 @@ func (c *Cloud) send(ctx context.Context, tally *Tally, method, url string, head
 			return nil, &Failure{Status: "no answer", Message: err.Error()}
 		}
 		after := answer.header.Get("Retry-After")
-		if answer.status != http.StatusServiceUnavailable || after == "" {
+		refused := answer.status == http.StatusTooManyRequests || answer.status == http.StatusServiceUnavailable
+		if !refused || after == "" {
 			return answer, nil
 		}
 		tally.refuse()

@@ -26,7 +26,7 @@ type Result struct {
 	Calls []int64 `json:"calls"`
 	// Longest request, in milliseconds, whatever came of it.
 	Longest int64 `json:"longest"`
-	// Refused requests: status 503 with Retry-After.
+	// Refused requests: status 429 or 503 with Retry-After.
 	Refused  int         `json:"refused"`
 	Failures []*Failures `json:"failures"`
 }

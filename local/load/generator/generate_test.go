@@ -161,6 +161,9 @@ func TestRefusalsAreRepeatedAndFailuresCounted(t *testing.T) {
 			http.Error(w, "the  cause\n", 500)
 		case 5:
 			http.Error(w, "another one", 500)
+		case 6:
+			w.Header().Set("Retry-After", "0")
+			http.Error(w, "busy", 429)
 		default:
 			return false
 		}
@@ -168,7 +171,7 @@ func TestRefusalsAreRepeatedAndFailuresCounted(t *testing.T) {
 	}
 	results, _ := run(t, t.Context(), cloud.settings("glance"))
 	result := results["glance: list of images"]
-	if result.Refused != 1 || len(result.Calls) == 0 {
+	if result.Refused != 2 || len(result.Calls) == 0 {
 		t.Errorf("%d refused, %d calls", result.Refused, len(result.Calls))
 	}
 	counts := map[string]int{}
