@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { images } from "../releases/images";
 import { installsCertManager, installsGateway } from "../settings/gateway";
+import { controlPlanePlacement } from "../settings/placement";
 import type { CloudArgs } from "./cloud";
 import { pullSecretFor } from "./image-pull-secret";
 import { CertManager, EnvoyGateway } from "./infrastructure";
@@ -23,6 +24,7 @@ export function createControllers(
   const { gateway, internalTls, imageRegistry } = settings;
   const image = images(imageRegistry);
   const common = { namespace: "operators", priorityClassName, replicas: footprint.operators };
+  const own = gateway && "certificate" in gateway ? gateway : undefined;
   const envoy = installsGateway(gateway)
     ? new EnvoyGateway(
         gatewayClass,
@@ -31,6 +33,12 @@ export function createControllers(
           images: { controller: image.envoyGateway, proxy: image.envoy },
           proxies: footprint.service,
           tlsToServices: internalTls !== false,
+          clusterDomain: settings.clusterDomain,
+          placement: controlPlanePlacement(settings),
+          externalTrafficPolicy: own?.externalTrafficPolicy,
+          patches: own?.controller?.patches,
+          servicePatch: own?.envoy?.service,
+          deploymentPatch: own?.envoy?.deployment,
         },
         options,
       )

@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import { hostsOf } from "../settings/addresses";
 import type { CertificateSettings } from "../settings/gateway";
+import { controlPlanePlacement } from "../settings/placement";
 import type { Settings } from "../settings/schema";
-import { registerObject } from "./chart";
 import { type Controllers, gatewayClass } from "./controllers";
 import { pullSecretFor } from "./image-pull-secret";
 import {
@@ -34,33 +34,42 @@ export function createGateway(
   if ("name" in gateway) return { reference: gateway, definitions: [] };
   const after = (...needed: (pulumi.Resource | undefined)[]) =>
     pulumi.mergeOptions(options, { dependsOn: needed.filter((one) => one !== undefined) });
+  const target = { name: "gateway", namespace: "openstack" };
+  const policies = envoy && {
+    "gateway-clients": clientPolicy(target, gateway),
+    "gateway-services": servicePolicy(target),
+  };
   const made = new Gateway(
-    "gateway",
+    target.name,
     {
       ...{ namespace: "openstack", domain, hosts: hostsOf(settings) },
-      certificate: certificateSource(gateway.certificate, pullSecretFor(settings), after(certManager)),
+      certificate: certificateSource(gateway.certificate, settings, after(certManager)),
       class: gateway.class ?? gatewayClass,
+      policies,
+      patches: gateway.patches,
     },
     after(envoy, certManager),
   );
   const { reference, addresses } = made;
   const definitions = envoy ? [envoy.definitions] : [];
-  if (envoy) {
-    registerObject("gateway-clients", clientPolicy(reference), { parent: made, dependsOn: definitions });
-    registerObject("gateway-services", servicePolicy(reference), { parent: made, dependsOn: definitions });
-  }
   return { reference, addresses, definitions };
 }
 
 /** The certificate that is there, or what gives one, which is made where the settings do not name it. */
 function certificateSource(
   certificate: CertificateSettings,
-  pullSecret: string | undefined,
+  settings: Settings,
   options: pulumi.ComponentResourceOptions,
 ): CertificateSource {
   if ("secret" in certificate || "issuer" in certificate) return certificate;
   const page = { name: "gateway", namespace: "openstack", listener: "http" };
-  const args = { namespace: "openstack", gateway: page, pullSecret, ...certificate };
+  const args = {
+    namespace: "openstack",
+    gateway: page,
+    pullSecret: pullSecretFor(settings),
+    placement: controlPlanePlacement(settings),
+    ...certificate,
+  };
   return new Issuer(issuerName(certificate), args, options).certificate;
 }
 

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { patches } from "./patches";
 
 /*
  * What genestack:gateway says of the way into the cloud, components/infrastructure/gateway.ts has the meanings; and
@@ -23,6 +24,43 @@ const certificate = z.union([
   z.strictObject({ authority: z.strictObject({ secret: name.optional() }) }),
 ]);
 
+/** Envoy Gateway applies it at run time, where a mistake would only show in the controller's log. */
+const envoyPatch = z
+  .strictObject({
+    metadata: z
+      .strictObject({
+        annotations: z.record(z.string(), z.string()).optional(),
+        labels: z.record(z.string(), z.string()).optional(),
+      })
+      .optional(),
+    spec: z.record(z.string(), z.json()).optional(),
+  })
+  .optional();
+
+/** Settings of the Envoy Gateway that the stack installs. */
+const envoyGateway = {
+  /** Whether the load balancer sends a PROXY protocol header with the client's address. */
+  proxyProtocol: z.boolean().optional(),
+  /** Of Envoy's Service. Default: Local, which preserves the client's address. */
+  externalTrafficPolicy: z.enum(["Local", "Cluster"]).optional(),
+  /** Patches for the controller's chart. */
+  controller: z.strictObject({ patches }).optional(),
+  /** Strategic merge patches for the Service and the Deployment that the controller creates. */
+  envoy: z.strictObject({ service: envoyPatch, deployment: envoyPatch }).optional(),
+};
+
+const ownGateway = z
+  .strictObject({ class: name.optional(), certificate, patches, ...envoyGateway })
+  .superRefine((given, context) => {
+    if (given.class === undefined) return;
+    for (const key of Object.keys(envoyGateway).filter((key) => key in given))
+      context.addIssue({
+        code: "custom",
+        path: [key],
+        message: "left out when class is set: it configures the Envoy Gateway that the stack installs",
+      });
+  });
+
 const isEmpty = (value: unknown) =>
   typeof value === "object" && value !== null && Object.keys(value).length === 0;
 
@@ -33,13 +71,11 @@ const isEmpty = (value: unknown) =>
 export const gateway = z.preprocess(
   (value) => (isEmpty(value) ? undefined : value),
   z
-    .union([
-      z.strictObject({ class: name.optional(), certificate }),
-      z.strictObject({ name, namespace: name, listener: z.string().min(1).optional() }),
-    ])
+    .union([ownGateway, z.strictObject({ name, namespace: name, listener: z.string().min(1).optional() })])
     .optional(),
 );
 type GatewaySettings = z.output<typeof gateway>;
+export type OwnGatewaySettings = z.output<typeof ownGateway>;
 export type CertificateSettings = z.output<typeof certificate>;
 
 /** Whether services speak TLS with each other: with certificates of this stack's, or of a ClusterIssuer that is there. */

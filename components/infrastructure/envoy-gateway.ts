@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { HelmChart, type Patch, registerObject, type Values } from "../chart";
+import { HelmChart, type JsonObject, type Patch, registerObject, type Values } from "../chart";
 import { vendoredChart } from "./charts";
 import { createDefinitions } from "./definitions";
 import type { GatewayReference } from "./gateway";
@@ -26,6 +26,22 @@ export interface EnvoyGatewayArgs {
   priorityClassName?: string;
   /** Applied to the objects of the controller's chart. */
   patches?: Patch[];
+  /** DNS domain of the cluster. Default: cluster.local. */
+  clusterDomain?: string;
+  /** Nodes of the Envoy pods. Default: any. */
+  placement?: { nodeSelector?: Record<string, string>; tolerations?: object[] };
+  /** Of Envoy's Service. Cluster replaces the client's address with a node's. Default: Local. */
+  externalTrafficPolicy?: "Local" | "Cluster";
+  /** Strategic merge patch for Envoy's Service, for example with annotations for the load balancer. */
+  servicePatch?: EnvoyPatch;
+  /** Strategic merge patch for Envoy's Deployment. */
+  deploymentPatch?: EnvoyPatch;
+}
+
+/** A patch that the controller applies to an object that it creates. */
+export interface EnvoyPatch {
+  metadata?: { annotations?: Record<string, string>; labels?: Record<string, string> };
+  spec?: JsonObject;
 }
 
 const group = "gateway.envoyproxy.io";
@@ -91,6 +107,7 @@ const controllerName = (name: string) => `${group}/${name}`;
 const controllerValues = (name: string, args: EnvoyGatewayArgs): Values => ({
   global: { images: { envoyGateway: { image: args.images.controller, pullPolicy: "IfNotPresent" } } },
   crds: { enabled: false },
+  kubernetesClusterDomain: args.clusterDomain ?? "cluster.local",
   // It would ask before every pod of the cluster is bound to its node, for the sake of zones.
   topologyInjector: { enabled: false },
   podDisruptionBudget: args.replicas > 1 ? { minAvailable: 1 } : {},
@@ -118,17 +135,21 @@ const proxies = (args: EnvoyGatewayArgs): Values => ({
   provider: {
     type: "Kubernetes",
     kubernetes: {
-      envoyService: { type: "LoadBalancer", externalTrafficPolicy: "Cluster" },
+      envoyService: {
+        type: "LoadBalancer",
+        externalTrafficPolicy: args.externalTrafficPolicy ?? "Local",
+        ...patchField(args.servicePatch),
+      },
       envoyDeployment: {
         container: {
           image: args.images.proxy,
           resources: { requests: { cpu: "100m", memory: "128Mi" }, limits: { memory: "1Gi" } },
         },
         pod: {
-          ...placement,
+          ...scheduling(args),
           ...(args.pullSecret ? { imagePullSecrets: [{ name: args.pullSecret }] } : {}),
         },
-        ...(args.priorityClassName ? { patch: prioritized(args.priorityClassName) } : {}),
+        ...patchField(deploymentPatch(args)),
       },
       envoyHpa: { minReplicas: args.proxies.min, maxReplicas: args.proxies.max },
       ...(args.proxies.min > 1 ? { envoyPDB: { maxUnavailable: 1 } } : {}),
@@ -139,15 +160,25 @@ const proxies = (args: EnvoyGatewayArgs): Values => ({
 /** Labels of all proxies: internal/infrastructure/kubernetes/proxy/resource.go in the controller's source. */
 const proxyLabels = { "app.kubernetes.io/name": "envoy", "app.kubernetes.io/component": "proxy" };
 
-const placement = {
+const scheduling = ({ placement = {} }: EnvoyGatewayArgs) => ({
   topologySpreadConstraints: [overNodes(proxyLabels), overZones(proxyLabels)],
-  tolerations: leaveLostNodes(60),
-};
-
-const prioritized = (priorityClassName: string) => ({
-  type: "StrategicMerge",
-  value: { spec: { template: { spec: { priorityClassName } } } },
+  tolerations: [...leaveLostNodes(60), ...((placement.tolerations ?? []) as Values[])],
+  ...(placement.nodeSelector ? { nodeSelector: placement.nodeSelector } : {}),
 });
+
+const patchField = (patch?: EnvoyPatch) =>
+  patch ? { patch: { type: "StrategicMerge", value: patch as JsonObject } } : {};
+
+/** EnvoyProxy takes one patch and has no field for the priority, so the caller's patch has to carry it. */
+function deploymentPatch({
+  priorityClassName,
+  deploymentPatch: given,
+}: EnvoyGatewayArgs): EnvoyPatch | undefined {
+  if (!priorityClassName) return given;
+  const template = given?.spec?.template as JsonObject | undefined;
+  const pod = { priorityClassName, ...(template?.spec as JsonObject | undefined) };
+  return { ...given, spec: { ...given?.spec, template: { ...template, spec: pod } } };
+}
 
 const classObject = (name: string) => ({
   apiVersion: "gateway.networking.k8s.io/v1",
@@ -155,6 +186,12 @@ const classObject = (name: string) => ({
   metadata: { name, labels: labelsOf("envoy", name, "class") },
   spec: { controllerName: controllerName(name) },
 });
+
+/**
+ * Per Envoy pod and service. Over the limit Envoy returns 503 without Retry-After, so it is above what the sidecars of a
+ * service accept (500 per pod), which shed load with a status that clients retry. The default is 1,024.
+ */
+const maxRequests = 10_000;
 
 /** How Envoy treats the services behind a Gateway: who does not take a connection is left for another pod. */
 export const servicePolicy = ({ name, namespace }: GatewayReference) => ({
@@ -166,11 +203,19 @@ export const servicePolicy = ({ name, namespace }: GatewayReference) => ({
     // Kubernetes leads to pods of a lost node for most of a minute. The default is ten seconds, and no further try.
     timeout: { tcp: { connectTimeout: "3s" } },
     retry: { numRetries: 3, retryOn: { triggers: ["connect-failure"] } },
+    circuitBreaker: {
+      maxConnections: maxRequests,
+      maxPendingRequests: maxRequests,
+      maxParallelRequests: maxRequests,
+    },
   },
 });
 
 /** How Envoy treats clients of a Gateway: as the services themselves would. */
-export const clientPolicy = ({ name, namespace }: GatewayReference) => ({
+export const clientPolicy = (
+  { name, namespace }: GatewayReference,
+  { proxyProtocol = false }: { proxyProtocol?: boolean } = {},
+) => ({
   apiVersion: `${group}/v1alpha1`,
   kind: "ClientTrafficPolicy",
   metadata: { name, namespace, labels: labelsOf("envoy", name, "clients") },
@@ -180,5 +225,13 @@ export const clientPolicy = ({ name, namespace }: GatewayReference) => ({
     path: { escapedSlashesAction: "KeepUnchanged", disableMergeSlashes: true },
     // Of a console that nobody looks at, and of calls that take long. The default is five minutes.
     timeout: { http: { streamIdleTimeout: "1h" } },
+    // oslo.middleware trusts these. Envoy then sets X-Forwarded-For to the client's address alone.
+    headers: {
+      earlyRequestHeaders: {
+        remove: ["Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Prefix"],
+      },
+    },
+    // Optional, because kube-proxy routes pods such as cert-manager's around the load balancer.
+    ...(proxyProtocol ? { proxyProtocol: { optional: true } } : {}),
   },
 });

@@ -1,5 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import { type KubernetesResource, registerObject } from "../chart";
+import { type KubeObject, type KubernetesResource, type Patch, registerObject } from "../chart";
+import { applyPatches } from "../chart/patch";
+import { UserError } from "../error";
 import { labelsOf } from "./labels";
 
 /** Where routes lead in: a listener for HTTPS of a Gateway that is there, or that we make. */
@@ -30,6 +32,10 @@ export interface GatewayArgs {
   /** All host names that clients use. */
   hosts: string[];
   certificate: CertificateSource;
+  /** Policies that attach to the Gateway, by resource name. Default: none. */
+  policies?: Record<string, KubeObject>;
+  /** Applied to the Gateway, its redirect HTTPRoute, its Certificate and its policies. */
+  patches?: Patch[];
 }
 
 const api = "gateway.networking.k8s.io/v1";
@@ -45,13 +51,44 @@ export class Gateway extends pulumi.ComponentResource {
     const { namespace, certificate } = args;
     this.reference = { name, namespace, listener: "https" };
     const secretName = "secret" in certificate ? certificate.secret : `${name}-certificate`;
-    const gateway = registerObject(name, gatewayObject(name, args, secretName), { parent: this });
-    registerObject(`${name}-redirect`, redirect(name, args), { parent: this, dependsOn: gateway });
-    if ("issuer" in certificate)
-      registerObject(secretName, certificateObject(secretName, args, certificate), { parent: this });
+    const objects = patched(
+      {
+        [name]: gatewayObject(name, args, secretName),
+        [`${name}-redirect`]: redirect(name, args),
+        ...("issuer" in certificate
+          ? { [secretName]: certificateObject(secretName, args, certificate) }
+          : {}),
+        ...args.policies,
+      },
+      args.patches,
+    );
+    const { [name]: main, ...others } = objects;
+    if (!main)
+      throw new UserError(`A patch deletes the Gateway ${namespace}/${name}`, {
+        remedy:
+          "remove the patch; to use an existing Gateway, set its name and namespace in genestack:gateway",
+      });
+    const gateway = registerObject(name, main, { parent: this });
+    for (const [resource, object] of Object.entries(others))
+      registerObject(resource, object, {
+        parent: this,
+        dependsOn: object.kind === "HTTPRoute" ? gateway : [],
+      });
     this.addresses = addressesOf(gateway);
     this.registerOutputs({ addresses: this.addresses });
   }
+}
+
+/** The objects after the patches, by resource name, without those that a patch deletes. */
+function patched(objects: Record<string, KubeObject>, patches?: Patch[]): Record<string, KubeObject> {
+  const results = applyPatches(Object.values(objects), patches);
+  return Object.fromEntries(
+    Object.entries(objects).flatMap(([resource, { kind, metadata }]) =>
+      results
+        .filter((result) => result.kind === kind && result.metadata.name === metadata.name)
+        .map((result) => [resource, result]),
+    ),
+  );
 }
 
 const metadata = (name: string, namespace: string, annotations?: Record<string, string>) => ({

@@ -30,6 +30,8 @@ export type IssuerArgs = {
   gateway: GatewayReference;
   /** Secret with which the pods of pages pull their image. Default: none. */
   pullSecret?: string;
+  /** Nodes of the HTTP-01 solver pods. Default: any. */
+  placement?: { nodeSelector?: Record<string, string>; tolerations?: object[] };
 } & ({ acme: Acme } | { authority: Authority });
 
 /** An Issuer of a namespace, or a ClusterIssuer, whose Secrets are in the namespace of cert-manager. */
@@ -87,11 +89,14 @@ const acmeSpec = (name: string, { server, email, ca, dns }: Acme, page: object) 
   solvers: [dns ? { dns01: dns } : { http01: { gatewayHTTPRoute: page } }],
 });
 
-const page = ({ gateway: { name, namespace, listener }, pullSecret }: IssuerArgs) => ({
-  parentRefs: [{ kind: "Gateway", name, namespace, sectionName: listener }],
-  serviceType: "ClusterIP",
-  ...(pullSecret ? { podTemplate: { spec: { imagePullSecrets: [{ name: pullSecret }] } } } : {}),
-});
+function page({ gateway: { name, namespace, listener }, pullSecret, placement }: IssuerArgs): object {
+  const spec = { ...(pullSecret ? { imagePullSecrets: [{ name: pullSecret }] } : {}), ...placement };
+  return {
+    parentRefs: [{ kind: "Gateway", name, namespace, sectionName: listener }],
+    serviceType: "ClusterIP",
+    ...(Object.keys(spec).length > 0 ? { podTemplate: { spec } } : {}),
+  };
+}
 
 /** It outlives the certificates that it gives by far: who trusts it has been told so by hand. */
 const authorityObject = (name: string, { kind, namespace }: IssuerPlace) => ({

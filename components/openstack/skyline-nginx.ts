@@ -12,6 +12,8 @@ export interface Console {
   secure: boolean;
   /** Certificate of the authority that vouches for API and services. Default: they speak no TLS. */
   authority?: string;
+  /** Whether clients connect with no gateway in between, so that their X-Forwarded-For is not trusted. Default: false. */
+  direct?: boolean;
 }
 
 /**
@@ -26,6 +28,7 @@ export function nginxConfiguration({
   workers,
   secure,
   authority,
+  direct = false,
 }: Console): string {
   const passed = [
     // Single sign-on needs the address that the browser has.
@@ -48,7 +51,13 @@ events {
 http {
     include /etc/nginx/mime.types;
     default_type application/octet-stream;
-    access_log /dev/stdout;
+    map $http_x_forwarded_for $client {
+        "" $remote_addr;
+        default ${direct ? "$remote_addr" : "$http_x_forwarded_for"};
+    }
+    log_format client '$client - $remote_user [$time_local] "$request" $status $body_bytes_sent '
+                      '"$http_referer" "$http_user_agent"';
+    access_log /dev/stdout client;
     server_tokens off;
     sendfile on;
     gzip_static on;
@@ -102,7 +111,7 @@ function location(path: string, url: string, more: string[]): string {
   const lines = [
     `location ${path} {`,
     `    proxy_pass ${url};`,
-    "    proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;",
+    "    proxy_set_header X-Forwarded-For $client;",
     ...more.map((line) => `    ${line}`),
     "}",
   ];

@@ -62,12 +62,13 @@ export function skyline({
   namespace,
   region,
   publicUrl,
+  nodePort,
   workers = 1,
   config,
   keystone,
   services,
   internalTls,
-}: Pick<SkylineArgs, "namespace" | "region" | "publicUrl" | "workers" | "config"> & {
+}: Pick<SkylineArgs, "namespace" | "region" | "publicUrl" | "nodePort" | "workers" | "config"> & {
   internalTls?: object;
   keystone: Pick<IdentityService, "internalUrl">;
   services: Pick<OpenStackService, "endpoints">[];
@@ -134,6 +135,7 @@ export function skyline({
       "nginx.conf": nginxConfiguration({
         ...{ ...files, workers, secure },
         ...(internalTls ? { port: portBehindProxy(files.port), authority: authorityFile } : {}),
+        direct: nodePort !== undefined,
         api: originOf("skyline-api", apiPort, { namespace, internalTls }),
         services: Object.fromEntries(paths),
       }),
