@@ -5,6 +5,7 @@ import { images } from "../releases/images";
 import { addresses } from "../settings/addresses";
 import { computeOf, type Footprint } from "../settings/footprints";
 import { amphoraImageOf, imageOf, libvirtImageOf, monitorsImageOf, releaseOf } from "../settings/images";
+import { networkNodes } from "../settings/node-labels";
 import { type ServiceName, serviceNames, type Settings } from "../settings/schema";
 import type { WayIn } from "./gateway";
 import type { Cache, Database, GatewayReference, InternalAuthority, Queue } from "./infrastructure";
@@ -38,6 +39,7 @@ import type { Claim } from "./openstack/description";
 import { cephKeys, fileBackends } from "./openstack/cinder/backends";
 import type { LdapDomains } from "./openstack/keystone/ldap-domains";
 import type { Exposure } from "./openstack/surroundings";
+import { gatewayCaOf, hasVolumeBackups, octaviaProviderOf, volumeBackupOf } from "./service-facts";
 
 /** What the services are made from, and what they stand on. */
 export interface Ground {
@@ -102,7 +104,7 @@ const create: { [Service in ServiceName]: (ground: Ground, made: Services) => Se
   barbican: (ground, made) =>
     new Barbican("barbican", withKeystone("barbican", ground, made), inNamespace(ground)),
   cinder: (ground, made) => {
-    const { backup = ground.footprint.backup } = ground.settings.cinder;
+    const backup = volumeBackupOf(ground.settings, ground.footprint);
     const args = { backends: volumeBackends(ground), backup };
     return new Cinder("cinder", { ...withKeystone("cinder", ground, made), ...args }, inNamespace(ground));
   },
@@ -114,7 +116,8 @@ const create: { [Service in ServiceName]: (ground: Ground, made: Services) => Se
   },
   nova: (ground, made) => {
     const { settings, footprint } = ground;
-    const { computeGroups, console, compute = footprint.compute } = settings.nova;
+    const { computeGroups, console, migrationNetwork } = settings.nova;
+    const compute = computeOf(settings, footprint);
     const backends = settings.services.includes("cinder") ? volumeBackends(ground) : {};
     const args = {
       ...{ computeGroups, console, neutron: made.neutron! },
@@ -123,6 +126,9 @@ const create: { [Service in ServiceName]: (ground: Ground, made: Services) => Se
       compute: {
         ...{ cephKeys: cephKeys(backends), fileBackends: fileBackends(backends) },
         reservedMemory: footprint.reservedMemory,
+        iscsi: Object.values(backends).some(({ type }) => type === "lvm" || type === "driver"),
+        clusterDomain: settings.clusterDomain,
+        migrationNetwork,
         ...{ ...compute, image: libvirtImageOf(settings) },
       },
     };
@@ -166,16 +172,24 @@ const create: { [Service in ServiceName]: (ground: Ground, made: Services) => Se
   },
   magnum: (ground, made) => {
     const { managementCluster } = ground.settings.magnum;
-    const args = { ...withKeystone("magnum", ground, made), managementCluster };
+    const args = {
+      ...withKeystone("magnum", ground, made),
+      managementCluster,
+      gatewayCa: gatewayCaOf(ground.settings),
+      octaviaProvider: octaviaProviderOf(ground.settings),
+    };
     return new Magnum("magnum", args, inNamespace(ground));
   },
   ironic: (ground, made) => {
     const { agent, network } = ground.settings.ironic;
-    return new Ironic(
-      "ironic",
-      { ...withKeystone("ironic", ground, made), agent, network, uses: network && [made.neutron!] },
-      inNamespace(ground),
-    );
+    const args = {
+      ...withKeystone("ironic", ground, made),
+      agent,
+      network,
+      gatewayCa: gatewayCaOf(ground.settings),
+      uses: network && [made.neutron!],
+    };
+    return new Ironic("ironic", args, inNamespace(ground));
   },
   gnocchi: (ground, made) => {
     const { store, storage } = ground.settings.gnocchi;
@@ -209,6 +223,9 @@ const create: { [Service in ServiceName]: (ground: Ground, made: Services) => Se
       ...withKeystone("horizon", ground, made),
       services: inCatalog(made),
       identityProviders: Object.keys(identityProviders),
+      volumeBackups: hasVolumeBackups(ground.settings, ground.footprint),
+      consoles: ground.settings.nova.console !== "none",
+      network: made.neutron && networkOf(ground),
     };
     return new Horizon("horizon", args, inNamespace(ground));
   },
@@ -278,8 +295,16 @@ const volumeBackends = ({ settings, footprint }: Ground) => settings.cinder.back
 
 /** What is given, over the footprint's. */
 function networkOf({ settings, footprint }: Ground): Footprint["network"] {
-  const { datapath, tunnel, providerNetworks, nodes, gateways } = settings.neutron;
-  const given = { datapath, tunnel, providerNetworks, nodes, gateways };
+  const { datapath, tunnel, tunnelNetwork, mtu, providerNetworks, gateways } = settings.neutron;
+  const given = {
+    datapath,
+    tunnel,
+    tunnelNetwork,
+    mtu,
+    providerNetworks,
+    gateways,
+    ...networkNodes(settings, footprint),
+  };
   const set = Object.entries(given).filter(([, value]) => value !== undefined);
   return { ...footprint.network, ...Object.fromEntries(set) };
 }

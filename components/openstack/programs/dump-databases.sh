@@ -4,6 +4,7 @@
 #   dump-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server
 set -euo pipefail
 folder=$1 server=("${@:2}")
+bash "${0%/*}/wait-for-database.sh" "${server[@]}"
 sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
 own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
   AND table_schema NOT REGEXP '_(restored|replaced)$'"
@@ -21,8 +22,9 @@ tables() {
 dump() {
   sql "SELECT table_schema, SUM(data_length + index_length) FROM information_schema.tables
     WHERE $own GROUP BY table_schema" >"$folder/databases.tsv"
-  # The restores that have ended; there is no such table before the first.
-  sql "SELECT name FROM genestack.restores" >"$folder/restores" 2>/dev/null || true
+  # The restores that have finished (see restore-state.sh). Either table may be missing.
+  pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
+  sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" >"$folder/restores" 2>/dev/null || true
   readarray -t names < <(cut --fields=1 "$folder/databases.tsv")
   [ ${#names[@]} -gt 0 ] || exit 0
 
@@ -36,10 +38,15 @@ dump() {
 
 # The transaction keeps rows as they were, and not tables: one that an update changes meanwhile is written as it is later, and the
 # log would change it once more.
-known=
+# Such a change can also make the dump fail, so a failure counts only if the schema stayed the same.
+known='' status=0
 while true; do
   current=$(tables)
-  [ "$current" != "$known" ] || break
+  [ "$current" != "$known" ] || exit "$status"
   known=$current
-  dump
+  # Not `dump || status=$?`, which would turn errexit off inside the function.
+  set +e
+  (set -e && dump)
+  status=$?
+  set -e
 done

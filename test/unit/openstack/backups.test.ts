@@ -55,7 +55,7 @@ test("who saves may read the databases, and who restores may write them", () => 
   assert.deepEqual(restore!.rules![0]!.resourceNames, ["keystone-fernet-keys"]);
   assert.deepEqual(restore!.dependsOn, ["Job/before"]);
   const alone = valuesOf({ restore: { point: "latest", services: ["glance"] } }).jobs!.restore!;
-  for (const { command } of Object.values(alone.init!)) assert.equal(command.at(-1), "glance");
+  for (const name of ["1-fetch", "2-load"]) assert.equal(alone.init![name]!.command.at(-1), "glance");
   assert.equal(valuesOf().jobs!.restore, undefined);
 });
 
@@ -82,6 +82,15 @@ test("changes are saved as they come, where that outlives the cluster", () => {
   // What the one writes the other takes away.
   assert.deepEqual(save!.volumes!.work, log!.volumes!.work);
   assert.deepEqual(log!.dependsOn, ["Job/before", "Job/restore"]);
+});
+
+test("every pod that logs in to MariaDB mounts the script that waits for it", () => {
+  const { jobs, cronJobs, workloads } = valuesOf({
+    target: { type: "s3", ...bucket },
+    restore: { point: "latest" },
+  });
+  for (const pod of [jobs!.before!, jobs!.restore!, cronJobs!.points!, workloads.log!])
+    assert.ok(pod.volumes!.programs!.files!.includes("wait-for-database.sh"));
 });
 
 async function made(over: Partial<BackupsArgs>, log?: boolean) {
