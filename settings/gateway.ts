@@ -75,7 +75,6 @@ export const gateway = z.preprocess(
     .optional(),
 );
 type GatewaySettings = z.output<typeof gateway>;
-export type OwnGatewaySettings = z.output<typeof ownGateway>;
 export type CertificateSettings = z.output<typeof certificate>;
 
 /** Whether services speak TLS with each other: with certificates of this stack's, or of a ClusterIssuer that is there. */

@@ -160,13 +160,13 @@ const proxies = (args: EnvoyGatewayArgs): Values => ({
 /** Labels of all proxies: internal/infrastructure/kubernetes/proxy/resource.go in the controller's source. */
 const proxyLabels = { "app.kubernetes.io/name": "envoy", "app.kubernetes.io/component": "proxy" };
 
-const scheduling = ({ placement = {} }: EnvoyGatewayArgs) => ({
+const scheduling = ({ placement = {} }: EnvoyGatewayArgs): Values => ({
   topologySpreadConstraints: [overNodes(proxyLabels), overZones(proxyLabels)],
   tolerations: [...leaveLostNodes(60), ...((placement.tolerations ?? []) as Values[])],
   ...(placement.nodeSelector ? { nodeSelector: placement.nodeSelector } : {}),
 });
 
-const patchField = (patch?: EnvoyPatch) =>
+const patchField = (patch?: EnvoyPatch): Values =>
   patch ? { patch: { type: "StrategicMerge", value: patch as JsonObject } } : {};
 
 /** EnvoyProxy takes one patch and has no field for the priority, so the caller's patch has to carry it. */
