@@ -27,7 +27,8 @@ config:
     description: >-
       What leads to the services under their names: certificate with acme (server, ca, email, dns), authority (secret), issuer and
       kind, or secret, and the class of the Gateway, where not Envoy Gateway is to be installed; or name, namespace and listener
-      of one that is there. An address as domain has none.
+      of one that is there. An address as domain has none. Also patches and, with the installed Envoy Gateway, proxyProtocol,
+      externalTrafficPolicy (Local or Cluster), controller.patches, envoy.service and envoy.deployment.
     default: {}
   genestack:internalTls:
     description: >-

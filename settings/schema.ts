@@ -19,6 +19,7 @@ import { processors, size } from "../components/quantities";
 import { backup, restore } from "./backup";
 import { gateway, internalTls } from "./gateway";
 import { network, nodeNetwork } from "./network";
+import { patches } from "./patches";
 import { nodeRoles } from "./placement";
 
 /** Services that can be deployed, in install order, with the services that each of them needs. */
@@ -74,30 +75,6 @@ const hostName = z
         /^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/.test(text)),
     "a host name in lower case such as cloud.example.org, or an IPv4 address",
   );
-
-const target = z.strictObject({
-  group: z.string().optional(),
-  version: z.string().optional(),
-  kind: z.string().optional(),
-  name: z.string().optional(),
-  namespace: z.string().optional(),
-  labelSelector: z.string().optional(),
-});
-
-const jsonPatchOperation = z.discriminatedUnion("op", [
-  z.strictObject({ op: z.literal("add"), path: z.string(), value: z.json() }),
-  z.strictObject({ op: z.literal("replace"), path: z.string(), value: z.json() }),
-  z.strictObject({ op: z.literal("test"), path: z.string(), value: z.json() }),
-  z.strictObject({ op: z.literal("remove"), path: z.string() }),
-  z.strictObject({ op: z.literal("move"), path: z.string(), from: z.string() }),
-  z.strictObject({ op: z.literal("copy"), path: z.string(), from: z.string() }),
-]);
-
-const patches = z
-  .array(
-    z.strictObject({ target, patch: z.union([z.record(z.string(), z.json()), z.array(jsonPatchOperation)]) }),
-  )
-  .optional();
 
 /** Lists and dicts, of which some hold others: [pci] alias is a list of dicts. */
 const optionValue: z.ZodType<OptionValue> = z.lazy(() =>

@@ -18,7 +18,7 @@ interface Alert {
 const startup = 600;
 
 /** Not 501, by which a service says what its driver cannot do. */
-export const failedRequests = 'envoy_cluster_upstream_rq{envoy_response_code=~"50[0234]"}';
+export const failedRequests = 'envoy_cluster_upstream_rq{envoy_response_code=~"429|50[0234]"}';
 
 const withoutPods = (kind: string, wanted: string): string =>
   `label_replace(kube_${kind}_status_replicas_ready == 0 and kube_${kind}_${wanted} > 0

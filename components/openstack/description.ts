@@ -1,7 +1,7 @@
 import type { Policies } from "../../releases/catalogue/policies";
 import type { ApiName } from "./api-ports";
 import type { Configuration, Groups, OptionValue } from "./configuration";
-import { environment } from "./program";
+import { environment, PROGRAMS } from "./program";
 import type { EnvValues, PodValues, VolumeValues, WorkloadValues } from "./values";
 
 /**
@@ -251,7 +251,9 @@ export function wsgi(
     command: (workers, port = options.port) => [
       `${environment}/bin/uwsgi`,
       `--http-socket=0.0.0.0:${port}`,
-      loader(application),
+      "--wsgi-file",
+      `${PROGRAMS}/wsgi_loader.py`,
+      `--set=application=${application}`,
       `--processes=${workers}`,
       `--threads=${threads}`,
       "--master",
@@ -261,8 +263,8 @@ export function wsgi(
       "--thunder-lock",
       // Room for a token and many roles in the headers.
       "--buffer-size=65535",
-      // Clients that stream a body do not say its length.
-      "--http-chunked-input",
+      // Bytes of one chunk of a request body, which is held in memory. The gateway sends smaller ones.
+      `--chunked-input-limit=${16 * 1024 * 1024}`,
       // A keep-alive connection to a worker with one thread would block every other client.
       "--add-header=Connection: close",
       // Finish what was begun, then end.
@@ -274,11 +276,6 @@ export function wsgi(
       ...more,
     ],
   };
-}
-
-function loader(application: string): string {
-  if (application.startsWith("config:")) return `--paste=${application}`;
-  return application.endsWith("=") ? `--module=${application.slice(0, -1)}` : `--module=${application}()`;
 }
 
 /**

@@ -141,6 +141,8 @@ export function horizon({
           CSRF_COOKIE_SECURE: secure,
           SESSION_COOKIE_SECURE: secure,
           // No one but the gateway speaks to it then, and the gateway sets the header whatever its clients say.
+          // The client's address in the log of logins.
+          SECURE_PROXY_ADDR_HEADER: "HTTP_X_FORWARDED_FOR",
           ...(secure ? { SECURE_PROXY_SSL_HEADER: ["HTTP_X_FORWARDED_PROTO", "https"] } : {}),
           // Sessions hold a token and its catalogue, too much for a cookie. Whoever loses a server logs in again.
           CACHES: {

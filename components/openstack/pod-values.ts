@@ -37,7 +37,7 @@ export function podValues(
   const hasPolicies =
     enforces === "all" ? changed.length > 0 : enforces.some((rule) => changed.includes(rule));
   const read = [...files, ...(hasPolicies ? [policyFile] : [])];
-  const configurations = files.flatMap((file) => config[file] ?? []);
+  const configurations = files.map((file) => config[file] ?? {});
   const state = `/var/lib/${name}`;
   const commands = [command, ...Object.values(init ?? {}).map((container) => container.command), ...further];
   return {

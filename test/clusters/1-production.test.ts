@@ -24,7 +24,7 @@ import { query } from "../support/monitoring";
 
 const clusterDomain = "k8s.example";
 const nodes = nodesOf(3);
-const [networkNode, ...computeNodes] = nodes.map(({ name }) => name);
+const [networkNode = "", ...computeNodes] = nodes.map(({ name }) => name);
 const tolerations = [{ key: "dedicated", value: "openstack", effect: "NoSchedule" }];
 const instanceAddress = "172.24.4.10";
 
@@ -104,7 +104,8 @@ const inCheckout = (command: string, ...args: string[]) =>
   run(command, args, { cwd: checkout, env, timeout: 900 });
 const openstack = async (...args: string[]) =>
   JSON.parse(await inCheckout("openstack", ...args, "--format=json"));
-const pods = async (...selection: string[]) => (await kubectlJson("get", "pods", ...selection)).items;
+const pods = async (...selection: string[]): Promise<any[]> =>
+  (await kubectlJson("get", "pods", ...selection)).items;
 const podsOf = (component: string) =>
   pods("-n", "openstack", "-l", `app.kubernetes.io/component=${component}`);
 
@@ -170,8 +171,8 @@ test("The README's commands end with a token over HTTPS", async (context) => {
   assert.ok(stdout.includes(network.machine), "the address for the DNS record");
   assert.match(stdout, /\| id +\| gAAAA/);
   for (const [, name, value] of readFileSync(join(folder, "credentials"), "utf8").matchAll(/^(\w+)=(.*)$/gm))
-    env[name] = value;
-  assert.match(env.OS_AUTH_URL, /^https:/);
+    env[name!] = value!;
+  assert.match(env.OS_AUTH_URL!, /^https:/);
 });
 
 test("Every pod is scheduled, and agents run on the nodes of their roles", async () => {
@@ -195,7 +196,7 @@ test("Every pod is scheduled, and agents run on the nodes of their roles", async
 });
 
 /** Whether the first container of a pod can open a TCP connection. */
-async function connects({ metadata }, host: string, port: number): Promise<boolean> {
+async function connects({ metadata }: any, host: string, port: number): Promise<boolean> {
   const probe = `
 import socket
 try: socket.create_connection(("${host}", ${port}), 5); print("open")
@@ -218,7 +219,7 @@ test("nova-compute reaches RabbitMQ on other nodes, while the policies keep othe
       assert.ok(!(await connects(compute, status.podIP, 15672)));
     }
   }
-  const services = await openstack("compute", "service", "list", "--service=nova-compute");
+  const services: any[] = await openstack("compute", "service", "list", "--service=nova-compute");
   assert.deepEqual(
     services.map(({ Host, State }) => [Host, State]).sort(),
     computeNodes.map((name) => [name, "up"]),

@@ -33,8 +33,11 @@ const settings: SettingsInput = {
 };
 
 const folder = mkdtempSync(join(tmpdir(), "genestack-identity-"));
-const [old, current, stackFile] = ["old", "current", "Pulumi.aio.yaml"].map((name) => join(folder, name));
-const [first, second] = ["first", "second"].map((name) => join(folder, `${name}.kubeconfig`));
+const old = join(folder, "old");
+const current = join(folder, "current");
+const stackFile = join(folder, "Pulumi.aio.yaml");
+const first = join(folder, "first.kubeconfig");
+const second = join(folder, "second.kubeconfig");
 let other: ApiServer;
 let env: Record<string, string>;
 
@@ -44,7 +47,7 @@ before(async () => {
   for (const [checkout, commit] of [
     [old, released],
     [current, "HEAD"],
-  ]) {
+  ] as const) {
     mkdirSync(checkout);
     await run("sh", ["-c", 'git archive "$1" | tar -x -C "$2"', "sh", commit, checkout], { cwd: project });
     for (const made of ["node_modules", "charts/vendor"])
@@ -72,7 +75,7 @@ after(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-function describedDifferently(config) {
+function describedDifferently(config: any) {
   config.clusters[0].cluster["tls-server-name"] = "kubernetes";
   config["current-context"] = config.contexts[0].name = "renamed";
   return config;
@@ -191,7 +194,7 @@ new Cloud("cloud", { settings: cloudSettings(${JSON.stringify(settings)}) }, { p
   const options = { cwd: own, env: { ...env, KUBECONFIG: first }, timeout: 300 };
   await run("pulumi", ["stack", "init", "own"], options);
   const { steps, diagnostics } = JSON.parse(await run("pulumi", ["preview", "--json"], options));
-  const states = steps.map(({ newState }) => newState);
+  const states: any[] = steps.map(({ newState }: any) => newState);
   const objects = states.filter(({ type }) => type.startsWith("kubernetes:"));
   assert.ok(objects.length > 50);
   for (const { urn, provider } of objects) assert.match(provider, /::mine::/, urn);

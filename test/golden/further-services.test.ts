@@ -6,7 +6,11 @@ import { objectsOf, previewSteps } from "../support/preview";
 
 test("Services that a cloud has only where it names them stand beside the others", async () => {
   const gateway = { class: "public", certificate: { issuer: "letsencrypt" } };
-  const settings = { "genestack:services": serviceNames, "genestack:gateway": gateway };
+  const settings = {
+    "genestack:services": serviceNames,
+    "genestack:gateway": gateway,
+    "genestack:ceilometer": { release: "2025.1" },
+  };
   const objects = objectsOf(await previewSteps("base", settings));
   const routes = objects.filter(({ object }) => object.kind === "HTTPRoute");
   const hosts = routes.flatMap(({ object }) => object.spec.hostnames);

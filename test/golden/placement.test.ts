@@ -7,8 +7,8 @@ import { objectsOf, previewFromNothing, previewSteps } from "../support/preview"
 /* All 21 services with monitoring, on a cluster with a node pool for each role and a domain of its own. */
 
 const role = (name: string) => ({ labels: { pool: name }, tolerations: [{ key: name, operator: "Exists" }] });
-let objects;
-let pods;
+let objects: any[];
+let pods: any[];
 
 before(async () => {
   const steps = await previewSteps("base", {
@@ -25,7 +25,7 @@ before(async () => {
   pods = podsOf(objects.filter(({ kind }) => kind !== "CustomResourceDefinition"));
 });
 
-const tolerated = ({ tolerations = [] }) =>
+const tolerated = ({ tolerations = [] }: { tolerations?: { key: string }[] }) =>
   tolerations.map(({ key }) => key).filter((key) => !key.includes("/"));
 const ofKind = (wanted: string) => objects.find(({ kind }) => kind === wanted);
 const textOf = (name: RegExp) =>
@@ -58,7 +58,7 @@ test("node agents and node-local proxies follow their nodes, have a priority, an
     if (type !== "OnDelete") assert.match(JSON.stringify(rollingUpdate), /\d0%/, object.metadata.name);
     const terms =
       spec.affinity?.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms;
-    const pools = terms?.map(({ matchExpressions }) => matchExpressions[0].values[0]) ?? [
+    const pools = terms?.map(({ matchExpressions }: any) => matchExpressions[0].values[0]) ?? [
       spec.nodeSelector?.pool ?? "any",
     ];
     return [object.metadata.name, `${pools} tolerating ${tolerated(spec)}`];
@@ -92,7 +92,7 @@ test("nothing assumes cluster.local", () => {
 
 test("pods that use folders of the node have an SELinux type for it, and create nothing under its /etc", () => {
   for (const { title, spec } of pods) {
-    const paths = (spec.volumes ?? []).flatMap(({ hostPath }) => hostPath?.path ?? []);
+    const paths: string[] = (spec.volumes ?? []).flatMap(({ hostPath }: any) => hostPath?.path ?? []);
     assert.equal(spec.securityContext?.seLinuxOptions?.type, paths.length > 0 ? "spc_t" : undefined, title);
     assert.deepEqual(
       paths.filter((path) => path.startsWith("/etc/")),

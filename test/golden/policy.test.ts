@@ -14,6 +14,7 @@ describe("The policy pack", { concurrency: 2 }, () => {
   test("base keeps all rules, and is told of images without a digest", async () => {
     const { code, stdout } = await preview({
       "genestack:services": serviceNames,
+      "genestack:ceilometer": { release: "2025.1" },
       "genestack:keystone": { image: "own/keystone:2024.1" },
     });
     assert.equal(code, 0, stdout.slice(-3000));

@@ -13,7 +13,7 @@ for host, port in (("keystone-api", 5000), ("heat-api", 8004)):
 });
 
 test("Every CronJob succeeds at its first attempt", async (context) => {
-  const { items } = await kubectlJson("get", "cronjobs", "--all-namespaces");
+  const { items } = await kubectlJson<{ items: any[] }>("get", "cronjobs", "--all-namespaces");
   assert.ok(items.some(({ metadata }) => metadata.name === "backup-points"));
   const jobs = items.map(({ metadata }) => ({
     cronJob: metadata.name,

@@ -70,6 +70,9 @@ env:
   - { name: PORT, value: {{ .pod.port | quote }} }
   - { name: PROGRAM_PORT, value: {{ .pod.proxy.port | quote }} }
   - { name: REQUESTS, value: {{ .pod.proxy.requests | quote }} }
+  {{- if .pod.nodePort }}
+  - { name: DIRECT, value: "true" }
+  {{- end }}
   {{- if .pod.proxy.certificate }}
   - { name: TLS, value: "ssl crt /etc/certificate/tls.crt" }
   {{- end }}

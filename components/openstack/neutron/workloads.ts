@@ -27,7 +27,10 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
         ...port,
         portOption: "bind_port",
         requests: (workers) => workers * requestsPerWorker,
-        command: () => withOvnAddresses(`${environment}/bin/neutron-server`, ...withFiles),
+        command: () =>
+          withOvnAddresses(
+            ...pythonCommand("neutron_server.py", `${environment}/bin/neutron-server`, ...withFiles),
+          ),
       },
     };
   const api = wsgi("neutron.cmd.server:main_api_uwsgi", {

@@ -10,7 +10,7 @@ const { workloads, jobs, cronJobs, files } = serviceValues(description, around({
 test("Barbican is served from the pipelines of the image: its own function looks for them elsewhere", () => {
   const { command, port, health } = workloads.api!;
   assert.deepEqual([port, health], [9311, "/healthcheck"]);
-  const paste = "--paste=config:/var/lib/openstack/etc/barbican/barbican-api-paste.ini";
+  const paste = "--set=application=config:/var/lib/openstack/etc/barbican/barbican-api-paste.ini";
   assert.ok(command.includes(paste), command.join(" "));
 });
 

@@ -26,11 +26,12 @@ const names = (pod: { env?: { name: string }[] }) => (pod.env ?? []).map(({ name
 test("both APIs are served from the functions that the release has", () => {
   const modules = (release: string) =>
     Object.values(valuesOf(release).workloads).flatMap(({ command }) =>
-      command.filter((word) => word.startsWith("--module=")),
+      command.filter((word) => word.startsWith("--set=application=")),
     );
   const before = ["heat.httpd.heat_api", "heat_cfn"];
   const since = ["heat.api.openstack.wsgi", "heat.api.cfn.wsgi"];
-  const expected = (modules: string[]) => modules.map((module) => `--module=${module}:init_application()`);
+  const expected = (modules: string[]) =>
+    modules.map((module) => `--set=application=${module}:init_application`);
   assert.deepEqual(modules("2024.2"), expected(before));
   assert.deepEqual(modules("2025.1"), expected(since));
   assert.deepEqual(

@@ -31,7 +31,7 @@ const { command, init, env, volumes, health, healthHost } = workloads.dashboard!
 
 test("Horizon is served by uwsgi, its files as well, from where they are made before", () => {
   for (const argument of [
-    "--module=openstack_dashboard.wsgi:application",
+    "--set=application=openstack_dashboard.wsgi:application=",
     "--static-map=/static=/var/lib/horizon/static",
   ])
     assert.ok(command.includes(argument), argument);
@@ -42,7 +42,10 @@ test("Horizon is served by uwsgi, its files as well, from where they are made be
 });
 
 test("the settings of a cloud are found ahead of those in the image", () => {
-  assert.deepEqual(volumes!.programs, { path: "/programs", files: ["local.py", "horizon_login.py"] });
+  assert.deepEqual(volumes!.programs, {
+    path: "/programs",
+    files: ["local.py", "horizon_login.py", "wsgi_loader.py"],
+  });
   assert.ok(env!.some((one) => one.name === "PYTHONPATH" && "value" in one && one.value === "/programs"));
 });
 

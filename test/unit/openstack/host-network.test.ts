@@ -9,7 +9,7 @@ const api = description().workloads.api!;
 const agent: Workload = { command: () => ["agent"], host: { network: true } };
 
 test("the database is opened only for a host-network pod with a database account", () => {
-  const database = { namespace: "openstack", port: 3306, endpointLabels: { app: "database" } };
+  const database = { namespace: "openstack", port: 3306 as const, endpointLabels: { app: "database" } };
   const policies = (workloads: Record<string, Workload>) =>
     hostDatabasePolicies(serviceValues(description({ workloads }), around()), database);
   assert.deepEqual(policies({ api, agent: { ...agent, databases: [] } }), []);

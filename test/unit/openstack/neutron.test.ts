@@ -38,7 +38,7 @@ test("until 2025.1 one program does all of Neutron's work, since then each has a
         .pop(),
     ]);
   const agent = ["metadata-agent", "neutron-ovn-metadata-agent"];
-  assert.deepEqual(programs("2024.1"), [["api", "neutron-server"], agent]);
+  assert.deepEqual(programs("2024.1"), [["api", "python"], agent]);
   for (const release of ["2025.1", "2026.1"])
     assert.deepEqual(programs(release), [
       ["api", "uwsgi"],
@@ -139,4 +139,10 @@ test("networks that OVN has lost are looked for every few minutes, and brought b
   assert.equal(text({ command, ...job }, "OS_OVN__NEUTRON_SYNC_MODE"), "repair");
   assert.equal(text({ command, ...job }, "OS_OVN__OVN_NB_CONNECTION"), given.ovn.northbound);
   assert.deepEqual(volumes!.ovn, { path: "/etc/ovn-tls", secret: "ovn-tls" });
+});
+
+test("until 2025.1 neutron-server runs through the launcher that reads chunked bodies", () => {
+  const { command, volumes } = valuesOf().workloads.api!;
+  assert.match(command.join(" "), /\/programs\/neutron_server\.py \S+\/bin\/neutron-server --config-file/);
+  assert.ok(volumes!.programs!.files!.includes("neutron_server.py"));
 });

@@ -11,7 +11,7 @@ test("Placement is served by uwsgi from the function that all releases have", ()
   assert.deepEqual([port, health], [8778, "/"]);
   for (const argument of [
     "--http-socket=0.0.0.0:8778",
-    "--module=placement.wsgi:init_application()",
+    "--set=application=placement.wsgi:init_application",
     "--processes=2",
     // Without it, a request is lost when its worker ends.
     "--hook-master-start=unix_signal:15 gracefully_kill_them_all",

@@ -20,7 +20,7 @@ const node = (name: string, spec = {}, labels = {}, status = {}) => ({
 });
 const taint = { key: "dedicated", value: "hypervisor", effect: "NoSchedule" };
 const tainted = ["a", "b", "c"].map((name) => node(name, { taints: [taint] }));
-const everyRole = (role) => ({ nodes: { controlPlane: role, compute: role, network: role } });
+const everyRole = (role: object) => ({ nodes: { controlPlane: role, compute: role, network: role } });
 
 test("tainted nodes are named for each role, with the toleration to add", () => {
   const found = checkNodes({ nodes: tainted }, chosen());
@@ -31,10 +31,10 @@ test("tainted nodes are named for each role, with the toleration to add", () => 
     ),
   );
   assert.match(
-    found[0].what,
+    found[0]!.what,
     /on 0 of 3 nodes, and need 3: tainted dedicated=hypervisor:NoSchedule \(a, b, c\)$/,
   );
-  assert.equal(found[0].blocks, "every update");
+  assert.equal(found[0]!.blocks, "every update");
 });
 
 for (const [toleration, fits] of [
@@ -44,7 +44,7 @@ for (const [toleration, fits] of [
   [{ key: "dedicated" }, false],
   [{ ...taint, value: "other" }, false],
   [{ ...taint, effect: "NoExecute" }, false],
-])
+] as const)
   test(`${JSON.stringify(toleration)} ${fits ? "tolerates" : "does not tolerate"} the taint`, () => {
     assert.equal(
       checkNodes({ nodes: tainted }, chosen(everyRole({ tolerations: [toleration] }))).length,
@@ -68,13 +68,13 @@ test("a node under maintenance stops a first update only", () => {
       "disk-pressure",
     ],
     [node("c", {}, {}, { allocatable: { memory: "2000000Ki" } }), "too small"],
-  ]) {
+  ] as const) {
     const found = checkNodes({ nodes: [node("a"), node("b"), third] }, chosen());
     assert.deepEqual(
       found.map(({ blocks }) => blocks),
       ["a first update"],
     );
-    assert.match(found[0].what, new RegExp(`on 2 of 3 nodes.*${reason}.* \\(c\\)$`));
+    assert.match(found[0]!.what, new RegExp(`on 2 of 3 nodes.*${reason}.* \\(c\\)$`));
   }
 });
 
@@ -83,8 +83,8 @@ test("labels that would leave the database without nodes, or its volumes behind,
   const settings = chosen({ nodes: { controlPlane: { labels } } });
   const nodes = [node("old"), ...["a", "b", "c"].map((name) => node(name, {}, labels))];
   const [few] = checkNodes({ nodes: nodes.slice(0, 3) }, settings);
-  assert.deepEqual([few.remedy, few.blocks], ["kubectl label node NODE role=control", "every update"]);
-  const volumeOn = (name: string) => ({
+  assert.deepEqual([few!.remedy, few!.blocks], ["kubectl label node NODE role=control", "every update"]);
+  const volumeOn = (name: string): any => ({
     status: { phase: "Bound" },
     spec: {
       claimRef: { namespace: "openstack", name: `storage-${name}` },
@@ -102,7 +102,7 @@ test("labels that would leave the database without nodes, or its volumes behind,
     found.map(({ blocks }) => blocks),
     ["every update"],
   );
-  assert.match(found[0].what, /^the volumes storage-old are bound to nodes .* \(old\)$/);
+  assert.match(found[0]!.what, /^the volumes storage-old are bound to nodes .* \(old\)$/);
 });
 
 test("a stack that patches tolerations in is warned, not refused", () => {
@@ -133,7 +133,7 @@ test("the cluster domain comes from the kubelet, or else from CoreDNS", async ()
 test("another domain is refused, and an unknown one is not", () => {
   const settings = { clusterDomain: "cluster.local" };
   assert.equal(
-    checkDomain({ domains: ["k8s.example"] }, settings)[0].remedy,
+    checkDomain({ domains: ["k8s.example"] }, settings)[0]!.remedy,
     "pulumi config set genestack:clusterDomain k8s.example",
   );
   for (const domains of [[], ["k8s.example", "cluster.local"]])
@@ -144,7 +144,7 @@ const daemonSet = (name: string, path = "/var/log", labels = {}) => ({
   metadata: { name, namespace: "kube-system", labels },
   spec: { template: { spec: { volumes: [{ hostPath: { path } }] } } },
 });
-const pluginFindings = (observed, settings = {}, claims = []) => {
+const pluginFindings = (observed: object, settings = {}, claims: any[] = []) => {
   const all = { apis: [], nodes: [], daemonSets: [], kubeOvnControllers: [], ...observed };
   return checkNetworkPlugin(
     { networkPlugin: networkPluginOf(all), nodes: all.nodes, claims },
@@ -160,10 +160,10 @@ test("Neutron is refused beside anything that runs Open vSwitch", () => {
     [{ daemonSets: [daemonSet("ovnkube-node")] }, "OVN-Kubernetes"],
     [{ daemonSets: [daemonSet("antrea-agent")] }, "Antrea"],
     [{ daemonSets: [daemonSet("switch", "/var/run/openvswitch")] }, "another product"],
-  ]) {
+  ] as const) {
     const [found] = pluginFindings(observed);
-    assert.ok(found.what.startsWith(`Neutron cannot run beside ${name} `), found.what);
-    assert.equal(found.blocks, "every update");
+    assert.ok(found!.what.startsWith(`Neutron cannot run beside ${name} `), found!.what);
+    assert.equal(found!.blocks, "every update");
     assert.deepEqual(pluginFindings(observed, { services: ["keystone"] }), []);
   }
 });
@@ -172,7 +172,7 @@ test("our own Open vSwitch is none of them, and leftover CRDs do not stop a runn
   const ours = daemonSet("ovn-ovsdb", "/run/openvswitch", { "app.kubernetes.io/part-of": "genestack" });
   assert.deepEqual(pluginFindings({ daemonSets: [ours, daemonSet("cilium")] }), []);
   assert.equal(
-    pluginFindings({ apis: ["kubeovn.io"] }, {}, [{ metadata: { name: "data-ovn-nb-0" } }])[0].blocks,
+    pluginFindings({ apis: ["kubeovn.io"] }, {}, [{ metadata: { name: "data-ovn-nb-0" } }])[0]!.blocks,
     "nothing",
   );
 });
@@ -199,6 +199,6 @@ test("Kube-OVN is named where it ignores node-local Services", () => {
 
 test("VXLAN beside Calico's is named", () => {
   const nodes = [{ metadata: { annotations: { "projectcalico.org/IPv4VXLANTunnelAddr": "10.0.0.1" } } }];
-  assert.match(pluginFindings({ nodes }, { neutron: { tunnel: "vxlan" } })[0].what, /4789/);
+  assert.match(pluginFindings({ nodes }, { neutron: { tunnel: "vxlan" } })[0]!.what, /4789/);
   assert.deepEqual(pluginFindings({ nodes }), []);
 });

@@ -44,7 +44,7 @@ for (const [what, sockets, expected] of [
     { "db.ctl": "", "db.sock": "alive" },
     /does not run on this node/,
   ],
-])
+] as const)
   test(`Open vSwitch: ${what}`, async (context) => {
     const files = Object.entries(sockets).map(([name, text]) => [`run/openvswitch/${name}`, text]);
     const { code, stderr } = await nodeWith(context, { ...appctl, ...Object.fromEntries(files) }).run(
@@ -81,7 +81,7 @@ test("a node without such an address, or with a smaller MTU, is refused before a
   for (const [env, expected] of [
     [{ TUNNEL_NETWORK: "10.2.0.0/24" }, /no address in 10\.2\.0\.0\/24.*neutron\.tunnelNetwork/],
     [{ TUNNEL_NETWORK: "10.1.0.0/24", TUNNEL_MTU: "9000" }, /bond0\.10.* MTU of 1450.*neutron\.mtu/],
-  ]) {
+  ] as const) {
     const { code, stdout, stderr } = await chassis(context, env);
     assert.deepEqual([code, stdout], [1, ""]);
     assert.match(stderr, expected);
