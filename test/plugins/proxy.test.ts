@@ -1,19 +1,21 @@
 import assert from "node:assert/strict";
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { test, type TestContext } from "node:test";
+import { after, before, test, type TestContext } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { programText } from "../../../../components/openstack/program";
-import { send } from "../../../support/requests";
+import { programText } from "../../components/openstack/program";
+import { unpackHaproxy } from "../support/haproxy";
+import { send } from "../support/requests";
 
-const skip = /version 3\./.test(`${spawnSync("haproxy", ["-v"]).stdout}`)
-  ? false
-  : "HAProxy 3 is not installed";
+const image = mkdtempSync(join(tmpdir(), "genestack-haproxy-"));
+let haproxy: [string, ...string[]];
+before(async () => void (haproxy = await unpackHaproxy(image)));
+after(() => rmSync(image, { recursive: true }));
 
 async function listen(handler?: RequestListener) {
   const server = createServer(handler);
@@ -36,7 +38,7 @@ async function startProxy(context: TestContext, queue: string, env: Record<strin
       .replace("bind :", "bind 127.0.0.1:")
       .replace(/timeout queue \w+/, `timeout queue ${queue}`),
   );
-  const proxy = spawn("haproxy", ["-db", "-q", "-f", file], {
+  const proxy = spawn(haproxy[0], [...haproxy.slice(1), "-db", "-q", "-f", file], {
     env: { ...process.env, PORT: `${free.port}`, PROGRAM_PORT: `${api.port}`, REQUESTS: "1", ...env },
   });
   context.after(() => {
@@ -54,21 +56,17 @@ async function startProxy(context: TestContext, queue: string, env: Record<strin
   return { url, occupy, api: api.server };
 }
 
-test(
-  "a request that times out in the queue gets the status that its client retries",
-  { skip },
-  async (context) => {
-    const { url, occupy } = await startProxy(context, "200ms");
-    await occupy();
-    for (const [agent, expected] of [
-      ["gophercloud/v2.0.0", 429],
-      ["openstacksdk/3.0.0 keystoneauth1/5.6.1 python-requests/2.31.0", 503],
-    ] as const) {
-      const { status, headers } = await send(url, { headers: { "user-agent": agent } });
-      assert.deepEqual([status, headers["retry-after"]], [expected, "10"], agent);
-    }
-  },
-);
+test("a request that times out in the queue gets the status that its client retries", async (context) => {
+  const { url, occupy } = await startProxy(context, "200ms");
+  await occupy();
+  for (const [agent, expected] of [
+    ["gophercloud/v2.0.0", 429],
+    ["openstacksdk/3.0.0 keystoneauth1/5.6.1 python-requests/2.31.0", 503],
+  ] as const) {
+    const { status, headers } = await send(url, { headers: { "user-agent": agent } });
+    assert.deepEqual([status, headers["retry-after"]], [expected, "10"], agent);
+  }
+});
 
 test("requests beyond 500 are rejected at once", { skip, timeout: 30_000 }, async (context) => {
   const { url, occupy } = await startProxy(context, "120s");
@@ -77,26 +75,22 @@ test("requests beyond 500 are rejected at once", { skip, timeout: 30_000 }, asyn
   assert.deepEqual([status, headers["retry-after"]], [429, "10"]);
 });
 
-test("an API that is down is not reported as overloaded", { skip }, async (context) => {
+test("an API that is down is not reported as overloaded", async (context) => {
   const { url, api } = await startProxy(context, "200ms");
   api.close();
   assert.equal((await send(url)).status, 503);
 });
 
-test(
-  "X-Forwarded-For is kept behind a gateway, and replaced behind a NodePort",
-  { skip },
-  async (context) => {
-    const headers = {
-      "x-forwarded-for": "192.0.2.1",
-      x_forwarded_for: "192.0.2.2",
-      forwarded: "for=192.0.2.3",
-    };
-    const received = async (env = {}) =>
-      JSON.parse((await send((await startProxy(context, "1s", env)).url, { headers })).text);
-    assert.equal((await received())["x-forwarded-for"], "192.0.2.1");
-    const direct = await received({ DIRECT: "true" });
-    assert.equal(direct["x-forwarded-for"], "127.0.0.1");
-    assert.doesNotMatch(JSON.stringify(direct), /192\.0\.2/);
-  },
-);
+test("X-Forwarded-For is kept behind a gateway, and replaced behind a NodePort", async (context) => {
+  const headers = {
+    "x-forwarded-for": "192.0.2.1",
+    x_forwarded_for: "192.0.2.2",
+    forwarded: "for=192.0.2.3",
+  };
+  const received = async (env = {}) =>
+    JSON.parse((await send((await startProxy(context, "1s", env)).url, { headers })).text);
+  assert.equal((await received())["x-forwarded-for"], "192.0.2.1");
+  const direct = await received({ DIRECT: "true" });
+  assert.equal(direct["x-forwarded-for"], "127.0.0.1");
+  assert.doesNotMatch(JSON.stringify(direct), /192\.0\.2/);
+});
