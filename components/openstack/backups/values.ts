@@ -1,5 +1,5 @@
 import type { BackupsArgs } from "../backups";
-import { keysRules } from "../keys";
+import { keysPod } from "../keys";
 import { PROGRAMS, programs, programText, pythonCommand } from "../program";
 import {
   type EnvValues,
@@ -96,14 +96,7 @@ function configuration({ cloud, releases, keys, target }: BackupsArgs): string {
 function keyJob({ target }: BackupsArgs): Record<string, PodValues> {
   const { made, secret, key } = encryptionKeyOf(target);
   if (!made) return {};
-  const script = "backup_key.py";
-  return {
-    key: {
-      command: pythonCommand(script, secret, key),
-      rules: keysRules(secret),
-      volumes: { programs: programs(script) },
-    },
-  };
+  return { key: { ...keysPod("fill", secret, key, "{hex}"), volumes: { programs: programs("keys.py") } } };
 }
 
 function savePod(

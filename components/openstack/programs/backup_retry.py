@@ -1,7 +1,7 @@
 """Retries the connections of backup pods until a deadline: CONNECT_DEADLINE_SECONDS, by default 120.
 
 Where NetworkPolicies are enforced, a new pod's connections are refused until the network plugin has learned its address.
-Nothing is printed while retrying, because the CLI parses the logs of these pods.
+Nothing is printed while retrying, because the CLI parses the logs of backup pods.
 """
 
 import os
@@ -36,11 +36,6 @@ def is_unreachable(error: Exception) -> bool:
     """An HTTP status or an untrusted certificate is an answer, which waiting does not change."""
     cause = error.reason if isinstance(error, urllib.error.URLError) else error
     return isinstance(cause, OSError) and not isinstance(cause, ssl.SSLCertVerificationError)
-
-
-def kubernetes(request: Callable[[], Result]) -> Result:
-    address = f"{os.environ['KUBERNETES_SERVICE_HOST']}:{os.environ['KUBERNETES_SERVICE_PORT']}"
-    return retry(request, f"the Kubernetes API at {address}", is_unreachable)
 
 
 def memcached(address: str) -> socket.socket:

@@ -283,7 +283,7 @@ def read_secrets() -> dict[str, dict[str, str]]:
 def read_secret(name: str) -> dict[str, str]:
     """As Kubernetes encodes it; empty where there is none."""
     try:
-        return backup_retry.kubernetes(lambda: keys.call(name)).get("data") or {}
+        return keys.call(name).get("data") or {}
     except urllib.error.HTTPError as error:
         if error.code != 404:
             raise
@@ -456,7 +456,7 @@ def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
     """In a new cluster the Secrets are made meanwhile."""
     for _ in range(300):
         try:
-            return backup_retry.kubernetes(lambda: keys.read(name))
+            return keys.read(name)
         except urllib.error.HTTPError as error:
             if error.code != 404:
                 raise

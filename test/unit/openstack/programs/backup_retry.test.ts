@@ -7,9 +7,10 @@ let server: SecretServer;
 
 /** Runs a statement in a pod whose first connections are refused. Prints "retry" in place of each pause. */
 function runInPod(statement: string, refusals: number, deadline = 60) {
-  const program = `import socket, time, backup_key, keys, restore_points
+  const program = `import socket, time, keys, restore_points
 keys.kubernetes_api.ACCOUNT = ${JSON.stringify(server.account)}
 restore_points.put_keys = lambda _: None
+keys.kubernetes_api.DEADLINE = ${deadline}
 time.sleep = lambda _: print("retry")
 connect, refusals = socket.create_connection, iter(range(${refusals}))
 def refuse_first(*arguments, **options):
@@ -34,7 +35,7 @@ describe("A backup pod", { skip }, () => {
 
   test("retries refused connections to the Kubernetes API", async () => {
     for (const statement of [
-      'backup_key.main("backup-key", "key")',
+      'keys.fill("backup-key", "key", "{hex}")',
       'assert restore_points.read_secret("backup-key")["key"]',
       'assert restore_points.wait_for_secret("backup-key")[1]["key"]',
     ]) {
@@ -62,7 +63,7 @@ describe("A backup pod", { skip }, () => {
       assert.equal(code, 1);
       assert.match(
         stderr,
-        RegExp(`^Cannot connect to ${peer} at ${address} after 0 s: .*NetworkPolicy`, "s"),
+        RegExp(`Cannot connect to ${peer} at ${address} after 0 s: .*NetworkPolicy`, "s"),
       );
     }
   });

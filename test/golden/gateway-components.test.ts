@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Patch } from "../../../components/chart";
+import type { Patch } from "../../components/chart";
 import {
   clientPolicy,
   EnvoyGateway,
   type EnvoyGatewayArgs,
   Gateway,
   Issuer,
-} from "../../../components/infrastructure";
-import { readSettings } from "../../../settings/read";
-import { record } from "./record";
+} from "../../components/infrastructure";
+import { readSettings } from "../../settings/read";
+import { record } from "../unit/infrastructure/record";
 
 const reference = { name: "gateway", namespace: "openstack" };
 const placement = {
