@@ -70,7 +70,7 @@ test("node agents and node-local proxies follow their nodes, have a priority, an
     "nova-compute": compute,
     "nova-libvirt": compute,
     "ceilometer-compute": compute,
-    "masakari-instance-monitor": compute,
+    "masakari-instancemonitor": compute,
     "neutron-metadata-agent": network,
     "ovn-controller": network,
     "ovn-ovsdb": network,

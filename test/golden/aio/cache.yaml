@@ -1,3 +1,94 @@
+# kubernetes:apps/v1:DaemonSet cache-chart/DaemonSet/openstack/cache-proxy
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: memcached-proxy
+    app.kubernetes.io/part-of: genestack
+  name: cache-proxy
+  namespace: openstack
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: proxy
+      app.kubernetes.io/instance: cache
+      app.kubernetes.io/name: memcached-proxy
+  template:
+    metadata:
+      annotations:
+        checksum/configuration: 667202796e3662570ad049af431958a2e5bc346d475525d847570966a77a7340
+      labels:
+        app.kubernetes.io/component: proxy
+        app.kubernetes.io/instance: cache
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: memcached-proxy
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - haproxy
+            - -db
+            - -q
+            - -f
+            - /etc/memcached-proxy/haproxy.cfg
+          image: genestack.local/haproxy:3.0
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            periodSeconds: 20
+            tcpSocket:
+              port: memcached
+            timeoutSeconds: 5
+          name: haproxy
+          ports:
+            - containerPort: 11211
+              name: memcached
+          readinessProbe:
+            periodSeconds: 10
+            tcpSocket:
+              port: memcached
+          resources:
+            limits:
+              memory: 320Mi
+            requests:
+              cpu: 10m
+              memory: 32Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            failureThreshold: 30
+            periodSeconds: 1
+            tcpSocket:
+              port: memcached
+          volumeMounts:
+            - mountPath: /etc/memcached-proxy
+              name: configuration
+              readOnly: true
+      enableServiceLinks: true
+      priorityClassName: openstack-infrastructure
+      securityContext:
+        runAsGroup: 99
+        runAsNonRoot: true
+        runAsUser: 99
+        seccompProfile:
+          type: RuntimeDefault
+      terminationGracePeriodSeconds: 10
+      volumes:
+        - configMap:
+            name: cache-proxy
+          name: configuration
+  updateStrategy:
+    rollingUpdate:
+      maxSurge: 10%
+      maxUnavailable: 0
+---
 # kubernetes:apps/v1:StatefulSet cache-chart/StatefulSet/openstack/cache
 apiVersion: apps/v1
 kind: StatefulSet
@@ -98,6 +189,39 @@ spec:
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
 ---
+# kubernetes:core/v1:ConfigMap cache-chart/ConfigMap/openstack/cache-proxy
+apiVersion: v1
+data:
+  haproxy.cfg: |
+    global
+      maxconn 4096
+      log stdout format raw daemon notice
+
+    defaults
+      mode tcp
+      log global
+      timeout check 2s
+      timeout connect 2s
+      timeout client 1h
+      timeout server 1h
+      # A client goes on without a server that is away, as soon as it is told.
+      retries 0
+      default-server inter 2s fall 2 rise 1 on-marked-down shutdown-sessions tcp-ut 6s
+
+    listen cache-0
+      bind :11211
+      server cache-0 "${CACHE_0_SERVICE_HOST}:11211" check
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: memcached-proxy
+    app.kubernetes.io/part-of: genestack
+  name: cache-proxy
+  namespace: openstack
+---
 # kubernetes:core/v1:Service cache-chart/Service/openstack/cache
 apiVersion: v1
 kind: Service
@@ -123,6 +247,52 @@ spec:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/name: memcached
 ---
+# kubernetes:core/v1:Service cache-chart/Service/openstack/cache-0
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: memcached
+    app.kubernetes.io/part-of: genestack
+  name: cache-0
+  namespace: openstack
+spec:
+  ports:
+    - name: memcached
+      port: 11211
+      targetPort: memcached
+  selector:
+    statefulset.kubernetes.io/pod-name: cache-0
+---
+# kubernetes:core/v1:Service cache-chart/Service/openstack/cache-proxy
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: memcached-proxy
+    app.kubernetes.io/part-of: genestack
+  name: cache-proxy
+  namespace: openstack
+spec:
+  internalTrafficPolicy: Local
+  ports:
+    - name: cache-0
+      port: 11211
+  selector:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/name: memcached-proxy
+---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy cache-chart/NetworkPolicy/openstack/cache
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -140,12 +310,46 @@ spec:
     - from:
         - podSelector: {}
       ports:
-        - port: memcached
+        - port: 11211
   podSelector:
     matchLabels:
       app.kubernetes.io/component: server
       app.kubernetes.io/instance: cache
       app.kubernetes.io/name: memcached
+  policyTypes:
+    - Ingress
+    - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy cache-chart/NetworkPolicy/openstack/cache-proxy
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: memcached-proxy
+    app.kubernetes.io/part-of: genestack
+  name: cache-proxy
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 11211
+      to:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/component: server
+              app.kubernetes.io/instance: cache
+              app.kubernetes.io/name: memcached
+  ingress:
+    - from:
+        - podSelector: {}
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: proxy
+      app.kubernetes.io/instance: cache
+      app.kubernetes.io/name: memcached-proxy
   policyTypes:
     - Ingress
     - Egress

@@ -41,7 +41,9 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18776
-            - --module=cinder.wsgi.wsgi:initialize_application()
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=cinder.wsgi.wsgi:initialize_application
             - --processes=1
             - --threads=1
             - --master
@@ -50,7 +52,7 @@ spec:
             - --enable-threads
             - --thunder-lock
             - --buffer-size=65535
-            - --http-chunked-input
+            - --chunked-input-limit=16777216
             - "--add-header=Connection: close"
             - --hook-master-start=unix_signal:15 gracefully_kill_them_all
             - --worker-reload-mercy=50
@@ -203,6 +205,100 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_COORDINATION__BACKEND_URL
+              value: mysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
       securityContext:
         fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
@@ -259,7 +355,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-api-programs-cfb16f1e503a
+                  name: cinder-api-programs-0167dadf2b4a
         - emptyDir: {}
           name: state
 ---
@@ -1087,6 +1183,95 @@ spec:
                 - mountPath: /var/lib/cinder
                   name: state
           enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database.openstack.svc:3306
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-database
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder?charset=utf8mb4
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_NOVA__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+              image: genestack.local/openstack:2024.1
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 10m
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/cinder
+                  name: config
+                  readOnly: true
+                - mountPath: /var/lib/cinder
+                  name: state
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -1235,6 +1420,100 @@ spec:
                 - mountPath: /var/lib/cinder
                   name: state
           enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database.openstack.svc:3306
+                - keystone-api.openstack.svc:5000
+                - cinder-api.openstack.svc:8776
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-database
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder?charset=utf8mb4
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_NOVA__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+              image: genestack.local/openstack:2024.1
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 10m
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/cinder
+                  name: config
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/cinder
+                  name: state
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -1276,7 +1555,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-75cb6fff17c9
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-cb182d6233fa
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1288,7 +1567,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-db-sync-75cb6fff17c9
+  name: cinder-db-sync-cb182d6233fa
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1382,6 +1661,95 @@ spec:
             - mountPath: /var/lib/cinder
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -1415,7 +1783,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-29263f2854db
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-d194b120c485
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1427,7 +1795,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-online-migrations-29263f2854db
+  name: cinder-online-migrations-d194b120c485
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1521,6 +1889,95 @@ spec:
             - mountPath: /var/lib/cinder
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -1554,7 +2011,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-d01ab3d2d345
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-2091301ae1f3
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1566,7 +2023,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-d01ab3d2d345
+  name: cinder-register-2091301ae1f3
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1629,6 +2086,66 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: CINDER_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -1658,7 +2175,7 @@ spec:
               - configMap:
                   name: cinder-register-programs-506e5630ea82
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-e9ec23ff95f4
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-7809a34ed5a6
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1670,7 +2187,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-volume-types-e9ec23ff95f4
+  name: cinder-volume-types-7809a34ed5a6
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1767,6 +2284,98 @@ spec:
             - mountPath: /var/lib/cinder
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -1805,7 +2414,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-cfb16f1e503a
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-0167dadf2b4a
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1820,11 +2429,12 @@ data:
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
-    # it speaks none.
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
 
     global
       nbthread 1
-      maxconn 500
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1839,10 +2449,12 @@ data:
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
       timeout http-request 60s
       timeout connect 5s
-      # Who waits for longer is told to come back. The rest of half a minute is for the answer.
-      timeout queue 25s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 120s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -1852,7 +2464,95 @@ data:
       bind :"${PORT}" "${TLS[*]}"
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
+    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+    """
+
+    import importlib
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1862,7 +2562,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-api-programs-cfb16f1e503a
+  name: cinder-api-programs-0167dadf2b4a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-d5a193b8c36b
@@ -2841,6 +3541,13 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
+        - port: 8776
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
         - port: 9292
           protocol: TCP
       to:
@@ -2861,9 +3568,6 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: openstack
-  ingress:
-    - ports:
-        - port: api
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: cinder
@@ -2871,6 +3575,31 @@ spec:
   policyTypes:
     - Ingress
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy cinder-chart/NetworkPolicy/openstack/cinder-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 8776
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: cinder
+      app.kubernetes.io/name: cinder
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:policy/v1:PodDisruptionBudget cinder-chart/PodDisruptionBudget/openstack/cinder-api
 apiVersion: policy/v1

@@ -52,6 +52,10 @@ metadata:
   name: gateway
   namespace: openstack
 spec:
+  circuitBreaker:
+    maxConnections: 10000
+    maxParallelRequests: 10000
+    maxPendingRequests: 10000
   retry:
     numRetries: 3
     retryOn:
@@ -80,6 +84,13 @@ metadata:
   name: gateway
   namespace: openstack
 spec:
+  headers:
+    earlyRequestHeaders:
+      remove:
+        - Forwarded
+        - X-Forwarded-For
+        - X-Forwarded-Host
+        - X-Forwarded-Prefix
   path:
     disableMergeSlashes: true
     escapedSlashesAction: KeepUnchanged

@@ -354,7 +354,7 @@ data:
             maxReplicas: 3
             minReplicas: 1
           envoyService:
-            externalTrafficPolicy: Cluster
+            externalTrafficPolicy: Local
             type: LoadBalancer
         type: Kubernetes
     extensionApis: {}

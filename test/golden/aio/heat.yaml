@@ -40,7 +40,9 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18004
-            - --module=heat.httpd.heat_api:init_application()
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=heat.httpd.heat_api:init_application
             - --processes=1
             - --threads=2
             - --master
@@ -49,7 +51,7 @@ spec:
             - --enable-threads
             - --thunder-lock
             - --buffer-size=65535
-            - --http-chunked-input
+            - --chunked-input-limit=16777216
             - "--add-header=Connection: close"
             - --hook-master-start=unix_signal:15 gracefully_kill_them_all
             - --worker-reload-mercy=50
@@ -78,6 +80,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: heat-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -233,11 +237,13 @@ spec:
             sources:
               - configMap:
                   name: heat-conf-9042b9663d88
+              - configMap:
+                  name: heat-policy-yaml-39d75b590d1b
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: heat-api-programs-cfb16f1e503a
+                  name: heat-api-programs-0167dadf2b4a
         - emptyDir: {}
           name: state
 ---
@@ -283,7 +289,9 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18000
-            - --module=heat.httpd.heat_api_cfn:init_application()
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=heat_cfn:init_application
             - --processes=1
             - --threads=2
             - --master
@@ -292,7 +300,7 @@ spec:
             - --enable-threads
             - --thunder-lock
             - --buffer-size=65535
-            - --http-chunked-input
+            - --chunked-input-limit=16777216
             - "--add-header=Connection: close"
             - --hook-master-start=unix_signal:15 gracefully_kill_them_all
             - --worker-reload-mercy=50
@@ -321,6 +329,10 @@ spec:
                 secretKeyRef:
                   key: password
                   name: heat-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
+            - name: PYTHONPATH
+              value: /programs
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -476,11 +488,13 @@ spec:
             sources:
               - configMap:
                   name: heat-conf-9042b9663d88
+              - configMap:
+                  name: heat-policy-yaml-39d75b590d1b
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: heat-api-programs-cfb16f1e503a
+                  name: heat-cfn-programs-67f5eebe9ca9
         - emptyDir: {}
           name: state
 ---
@@ -554,6 +568,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: heat-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
             - name: OS_DEFAULT__AUTH_ENCRYPTION_KEY
               valueFrom:
                 secretKeyRef:
@@ -665,6 +681,8 @@ spec:
             sources:
               - configMap:
                   name: heat-conf-9042b9663d88
+              - configMap:
+                  name: heat-policy-yaml-39d75b590d1b
         - name: programs
           projected:
             sources:
@@ -851,6 +869,85 @@ spec:
                 - mountPath: /var/lib/heat
                   name: state
           enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database.openstack.svc:3306
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-database
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database.openstack.svc:3306/heat?charset=utf8mb4
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/heat
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-keystone
+                - name: OS_TRUSTEE__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-keystone
+              image: genestack.local/openstack:2024.1
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 10m
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/heat
+                  name: config
+                  readOnly: true
+                - mountPath: /var/lib/heat
+                  name: state
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -979,6 +1076,85 @@ spec:
                 - mountPath: /var/lib/heat
                   name: state
           enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database.openstack.svc:3306
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-database
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database.openstack.svc:3306/heat?charset=utf8mb4
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/heat
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-keystone
+                - name: OS_TRUSTEE__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-keystone
+              image: genestack.local/openstack:2024.1
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 10m
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/heat
+                  name: config
+                  readOnly: true
+                - mountPath: /var/lib/heat
+                  name: state
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -1013,7 +1189,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-db-sync-4abc9244d05c
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-db-sync-9490537f0949
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1025,7 +1201,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-db-sync-4abc9244d05c
+  name: heat-db-sync-9490537f0949
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1108,6 +1284,85 @@ spec:
             - mountPath: /var/lib/heat
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database.openstack.svc:3306/heat?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/heat
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_TRUSTEE__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/heat
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/heat
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -1139,7 +1394,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-encryption-0c9cc9a0f340
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-encryption-f2d4b14a089d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1151,7 +1406,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-encryption-0c9cc9a0f340
+  name: heat-encryption-f2d4b14a089d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1239,11 +1494,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-encryption-programs-a96bb037a528
+                  name: heat-encryption-programs-56357d3494f0
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-8cf3c351c95b
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-e5738c94df5a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1255,7 +1510,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-register-8cf3c351c95b
+  name: heat-register-e5738c94df5a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1324,6 +1579,71 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: HEAT_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: HEAT_DOMAIN_ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-domain-admin
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -1353,7 +1673,7 @@ spec:
               - configMap:
                   name: heat-register-programs-0c931de8b86c
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-cfb16f1e503a
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-0167dadf2b4a
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1368,11 +1688,12 @@ data:
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
-    # it speaks none.
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
 
     global
       nbthread 1
-      maxconn 500
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1387,10 +1708,12 @@ data:
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
       timeout http-request 60s
       timeout connect 5s
-      # Who waits for longer is told to come back. The rest of half a minute is for the answer.
-      timeout queue 25s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 120s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -1400,7 +1723,95 @@ data:
       bind :"${PORT}" "${TLS[*]}"
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
+    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+    """
+
+    import importlib
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1410,7 +1821,195 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-api-programs-cfb16f1e503a
+  name: heat-api-programs-0167dadf2b4a
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-67f5eebe9ca9
+apiVersion: v1
+data:
+  heat_cfn.py: |
+    """Heat's CloudFormation API (until 2024.2) for uWSGI, authenticated as the service user when it verifies a signature.
+
+    Heat calls POST /v3/ec2tokens anonymously, which Keystone refuses since 2024.2 (identity:ec2tokens_validate). Since 2025.1
+    Heat takes credentials from [ec2authtoken].
+    """
+
+    import functools
+    from types import SimpleNamespace
+    from typing import Any
+
+    from heat.api.aws import ec2token
+    from heat.httpd.heat_api_cfn import init_application
+    from keystoneauth1 import loading, plugin, session
+    from oslo_config import cfg
+
+    __all__ = ["init_application"]
+
+
+    def service_user() -> plugin.BaseAuthPlugin:
+        return loading.load_auth_from_conf_options(cfg.CONF, "keystone_authtoken")
+
+
+    @functools.cache
+    def keystone() -> session.Session:
+        return session.Session(auth=service_user(), verify=cfg.CONF.keystone_authtoken.cafile or True)
+
+
+    def post(url: str, data: str, headers: dict[str, str], timeout: float = 60, **_tls: object) -> Any:
+        return keystone().post(url, data=data, headers=headers, timeout=timeout, raise_exc=False, log=False)
+
+
+    if hasattr(ec2token, "ks_noauth"):
+        # A build with the backport from 2025.1, which falls back to NoAuth while [ec2authtoken] has no credentials.
+        ec2token.ks_noauth = SimpleNamespace(NoAuth=service_user)
+    else:
+        ec2token.requests = SimpleNamespace(post=post)
+  no-clients.sh: |
+    #!/bin/sh
+    # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
+    set -eu
+    sleep 5
+    # Local port in hexadecimal, and 01 for a connection that is established:
+    # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
+    established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
+    while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  proxy.cfg: |
+    # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
+    # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+
+    global
+      nbthread 1
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
+      log stdout format raw daemon notice
+      # Room for a token and many roles in the headers, as uwsgi has.
+      tune.bufsize 66560
+      # The key of tls.crt is in tls.key.
+      ssl-load-extra-del-ext
+      # Uploads that have begun are finished.
+      hard-stop-after 1h
+
+    defaults
+      mode http
+      log global
+      # A pod that ends would close connections just as clients send the next request on them.
+      option httpclose
+      option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
+      timeout http-request 60s
+      timeout connect 5s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 120s
+      http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
+      # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
+      timeout client 1h
+      timeout server 1h
+
+    listen api
+      bind :"${PORT}" "${TLS[*]}"
+      # The program writes links as its clients come: to it, all come without TLS.
+      http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
+    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+    """
+
+    import importlib
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-cfn-programs-67f5eebe9ca9
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-9042b9663d88
@@ -1593,7 +2192,7 @@ metadata:
   name: heat-connected-py-3b29902a4fbc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-encryption-programs-a96bb037a528
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-encryption-programs-56357d3494f0
 apiVersion: v1
 data:
   keys.py: |
@@ -1704,10 +2303,15 @@ data:
     import os
     import pathlib
     import ssl
+    import time
     import typing
+    import urllib.error
     import urllib.request
 
     ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
 
 
     def read(name: str) -> str:
@@ -1727,8 +2331,25 @@ data:
             headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
-        with urllib.request.urlopen(request, context=context, timeout=30) as response:
-            return json.load(response)
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1738,7 +2359,36 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-encryption-programs-a96bb037a528
+  name: heat-encryption-programs-56357d3494f0
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-policy-yaml-39d75b590d1b
+apiVersion: v1
+data:
+  policy.yaml: |
+    cloudformation:CreateStack: role:member
+    cloudformation:UpdateStack: role:member
+    cloudformation:CancelUpdateStack: role:member
+    cloudformation:DeleteStack: role:member
+    cloudformation:ListStacks: role:reader
+    cloudformation:DescribeStacks: role:reader
+    cloudformation:DescribeStackEvents: role:reader
+    cloudformation:DescribeStackResources: role:reader
+    cloudformation:ListStackResources: role:reader
+    cloudformation:GetTemplate: role:reader
+    cloudformation:ValidateTemplate: role:reader
+    cloudformation:EstimateTemplateCost: role:reader
+    cloudformation:DescribeStackResource: role:reader or role:heat_stack_user
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-policy-yaml-39d75b590d1b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-register-programs-0c931de8b86c
@@ -2215,21 +2865,14 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
-        - port: 8774
+        - port: 8004
           protocol: TCP
       to:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
-        - port: 8776
-          protocol: TCP
-      to:
-        - namespaceSelector:
-            matchLabels:
-              kubernetes.io/metadata.name: openstack
-    - ports:
-        - port: 9001
+        - port: 8000
           protocol: TCP
       to:
         - namespaceSelector:
@@ -2250,7 +2893,28 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
+        - port: 8776
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
         - port: 9696
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 8774
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 9001
           protocol: TCP
       to:
         - namespaceSelector:
@@ -2263,6 +2927,41 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 9511
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 6385
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 8888
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 1234
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 10443
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: operators
     - ports:
         - port: 80
           protocol: TCP
@@ -2297,9 +2996,6 @@ spec:
             except:
               - fc00::/7
               - fe80::/10
-  ingress:
-    - ports:
-        - port: api
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: heat
@@ -2307,6 +3003,56 @@ spec:
   policyTypes:
     - Ingress
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy heat-chart/NetworkPolicy/openstack/heat-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 8004
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: heat
+      app.kubernetes.io/name: heat
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy heat-chart/NetworkPolicy/openstack/heat-cfn
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cfn
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-cfn
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 8000
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: cfn
+      app.kubernetes.io/instance: heat
+      app.kubernetes.io/name: heat
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy heat-chart/NetworkPolicy/openstack/heat-encryption-kubernetes
 apiVersion: networking.k8s.io/v1

@@ -39,7 +39,9 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18080
-            - --module=openstack_dashboard.wsgi:application
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=openstack_dashboard.wsgi:application=
             - --processes=1
             - --threads=4
             - --master
@@ -48,7 +50,7 @@ spec:
             - --enable-threads
             - --thunder-lock
             - --buffer-size=65535
-            - --http-chunked-input
+            - --chunked-input-limit=16777216
             - "--add-header=Connection: close"
             - --hook-master-start=unix_signal:15 gracefully_kill_them_all
             - --worker-reload-mercy=50
@@ -269,12 +271,14 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-local-settings-py-f73ae47f1dad
+                  name: horizon-local-settings-py-9a5d1436b2fc
+              - configMap:
+                  name: horizon-heat-policy-yaml-39d75b590d1b
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: horizon-dashboard-programs-6d0a9865ac59
+                  name: horizon-dashboard-programs-bb49adcc2546
         - emptyDir: {}
           name: state
 ---
@@ -318,7 +322,7 @@ spec:
     kind: Deployment
     name: horizon-dashboard
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-6d0a9865ac59
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-bb49adcc2546
 apiVersion: v1
 data:
   horizon_login.py: |
@@ -434,11 +438,12 @@ data:
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
-    # it speaks none.
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
 
     global
       nbthread 1
-      maxconn 500
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -453,10 +458,12 @@ data:
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
       timeout http-request 60s
       timeout connect 5s
-      # Who waits for longer is told to come back. The rest of half a minute is for the answer.
-      timeout queue 25s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 120s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -466,7 +473,95 @@ data:
       bind :"${PORT}" "${TLS[*]}"
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
+    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+    """
+
+    import importlib
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -476,10 +571,39 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-dashboard-programs-6d0a9865ac59
+  name: horizon-dashboard-programs-bb49adcc2546
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-f73ae47f1dad
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-heat-policy-yaml-39d75b590d1b
+apiVersion: v1
+data:
+  heat_policy.yaml: |
+    cloudformation:CreateStack: role:member
+    cloudformation:UpdateStack: role:member
+    cloudformation:CancelUpdateStack: role:member
+    cloudformation:DeleteStack: role:member
+    cloudformation:ListStacks: role:reader
+    cloudformation:DescribeStacks: role:reader
+    cloudformation:DescribeStackEvents: role:reader
+    cloudformation:DescribeStackResources: role:reader
+    cloudformation:ListStackResources: role:reader
+    cloudformation:GetTemplate: role:reader
+    cloudformation:ValidateTemplate: role:reader
+    cloudformation:EstimateTemplateCost: role:reader
+    cloudformation:DescribeStackResource: role:reader or role:heat_stack_user
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: horizon
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: horizon
+    app.kubernetes.io/part-of: genestack
+  name: horizon-heat-policy-yaml-39d75b590d1b
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-9a5d1436b2fc
 apiVersion: v1
 data:
   local_settings.py: |
@@ -492,6 +616,7 @@ data:
     ]
     CSRF_COOKIE_SECURE = True
     SESSION_COOKIE_SECURE = True
+    SECURE_PROXY_ADDR_HEADER = "HTTP_X_FORWARDED_FOR"
     SECURE_PROXY_SSL_HEADER = [
         "HTTP_X_FORWARDED_PROTO",
         "https",
@@ -522,6 +647,18 @@ data:
         "openstack_auth.urls",
     ]
     CONSOLE_TYPE = "VNC"
+    OPENSTACK_CINDER_FEATURES = {
+        "enable_backup": True,
+    }
+    OPENSTACK_NEUTRON_NETWORK = {
+        "supported_provider_types": [
+            "geneve",
+            "flat",
+        ],
+        "physical_networks": [
+            "physnet1",
+        ],
+    }
     STATIC_ROOT = "/var/lib/horizon/static"
     LOGGING = {
         "version": 1,
@@ -553,7 +690,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-local-settings-py-f73ae47f1dad
+  name: horizon-local-settings-py-9a5d1436b2fc
   namespace: openstack
 ---
 # kubernetes:core/v1:Service horizon-chart/Service/openstack/horizon-dashboard
@@ -656,6 +793,13 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
+        - port: 8080
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
         - port: 9292
           protocol: TCP
       to:
@@ -711,9 +855,6 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: openstack
-  ingress:
-    - ports:
-        - port: api
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: horizon
@@ -721,6 +862,31 @@ spec:
   policyTypes:
     - Ingress
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy horizon-chart/NetworkPolicy/openstack/horizon-dashboard
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: dashboard
+    app.kubernetes.io/instance: horizon
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: horizon
+    app.kubernetes.io/part-of: genestack
+  name: horizon-dashboard
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 8080
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: dashboard
+      app.kubernetes.io/instance: horizon
+      app.kubernetes.io/name: horizon
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:policy/v1:PodDisruptionBudget horizon-chart/PodDisruptionBudget/openstack/horizon-dashboard
 apiVersion: policy/v1

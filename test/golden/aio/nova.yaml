@@ -80,6 +80,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
+            - name: OS_CACHE__MEMCACHE_SERVERS
+              value: cache-proxy.openstack.svc:11211
             - name: OS_DEFAULT__HOST
               valueFrom:
                 fieldRef:
@@ -94,6 +96,8 @@ spec:
                   fieldPath: metadata.namespace
             - name: PATH
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
+            - name: CLUSTER_DOMAIN
+              value: cluster.local
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -157,10 +161,6 @@ spec:
             - mountPath: /helpers
               name: helpers
               readOnly: true
-            - mountPath: /etc/iscsi
-              name: iscsi
-            - mountPath: /var/lib/iscsi
-              name: iscsi-nodes
             - mountPath: /var/lib/libvirt
               mountPropagation: Bidirectional
               name: libvirt
@@ -237,6 +237,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
+            - name: OS_CACHE__MEMCACHE_SERVERS
+              value: cache-proxy.openstack.svc:11211
             - name: OS_DEFAULT__HOST
               valueFrom:
                 fieldRef:
@@ -251,6 +253,8 @@ spec:
                   fieldPath: metadata.namespace
             - name: PATH
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
+            - name: CLUSTER_DOMAIN
+              value: cluster.local
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           name: libvirt
@@ -278,10 +282,6 @@ spec:
             - mountPath: /helpers
               name: helpers
               readOnly: true
-            - mountPath: /etc/iscsi
-              name: iscsi
-            - mountPath: /var/lib/iscsi
-              name: iscsi-nodes
             - mountPath: /var/lib/libvirt
               mountPropagation: Bidirectional
               name: libvirt
@@ -352,6 +352,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
+            - name: OS_CACHE__MEMCACHE_SERVERS
+              value: cache-proxy.openstack.svc:11211
             - name: OS_DEFAULT__HOST
               valueFrom:
                 fieldRef:
@@ -366,6 +368,8 @@ spec:
                   fieldPath: metadata.namespace
             - name: PATH
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
+            - name: CLUSTER_DOMAIN
+              value: cluster.local
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           name: node-identity
@@ -393,10 +397,6 @@ spec:
             - mountPath: /helpers
               name: helpers
               readOnly: true
-            - mountPath: /etc/iscsi
-              name: iscsi
-            - mountPath: /var/lib/iscsi
-              name: iscsi-nodes
             - mountPath: /var/lib/libvirt
               mountPropagation: Bidirectional
               name: libvirt
@@ -420,12 +420,15 @@ spec:
               readOnly: true
             - mountPath: /volumes/files
               name: volumes-files
+      priorityClassName: openstack-infrastructure
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch
         runAsGroup: 0
         runAsNonRoot: false
         runAsUser: 0
+        seLinuxOptions:
+          type: spc_t
         seccompProfile:
           type: Unconfined
       serviceAccountName: nova
@@ -459,14 +462,6 @@ spec:
               - configMap:
                   name: nova-cryptsetup-5feec222e03b
         - hostPath:
-            path: /etc/iscsi
-            type: DirectoryOrCreate
-          name: iscsi
-        - hostPath:
-            path: /var/lib/iscsi
-            type: DirectoryOrCreate
-          name: iscsi-nodes
-        - hostPath:
             path: /var/lib/libvirt
             type: DirectoryOrCreate
           name: libvirt
@@ -490,7 +485,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-189955338e1d
+                  name: nova-compute-programs-b8817ce8dd12
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -690,12 +685,77 @@ spec:
             - mountPath: /run/udev
               name: udev
               readOnly: true
+        - command:
+            - /bin/sh
+            - /programs/libvirt-state.sh
+            - /node-etc
+            - /var/lib/libvirt/etc
+          env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            - name: NODE_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.hostIP
+          image: genestack.local/libvirt:11.3
+          imagePullPolicy: IfNotPresent
+          name: copy-state
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            privileged: true
+            readOnlyRootFilesystem: false
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /dev
+              name: devices
+            - mountPath: /sys/fs/cgroup
+              name: groups
+            - mountPath: /var/lib/libvirt
+              mountPropagation: Bidirectional
+              name: libvirt
+            - mountPath: /run/libvirt
+              name: libvirt-run
+            - mountPath: /var/log/libvirt
+              name: logs
+            - mountPath: /lib/modules
+              name: modules
+              readOnly: true
+            - mountPath: /node-etc
+              name: node-etc
+              readOnly: true
+            - mountPath: /run/openvswitch
+              name: openvswitch
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /etc/libvirt/secrets
+              name: secrets
+            - mountPath: /etc/libvirt/qemu
+              name: servers
+            - mountPath: /var/lib/nova
+              mountPropagation: Bidirectional
+              name: state
+            - mountPath: /run/udev
+              name: udev
+              readOnly: true
+      priorityClassName: openstack-infrastructure
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch
         runAsGroup: 0
         runAsNonRoot: false
         runAsUser: 0
+        seLinuxOptions:
+          type: spc_t
         seccompProfile:
           type: Unconfined
       serviceAccountName: nova
@@ -735,13 +795,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-libvirt-sh-a8f0a97318de
+                  name: nova-libvirt-programs-651e7f0ba299
         - hostPath:
-            path: /etc/libvirt/secrets
+            path: /var/lib/libvirt/etc/secrets
             type: DirectoryOrCreate
           name: secrets
         - hostPath:
-            path: /etc/libvirt/qemu
+            path: /var/lib/libvirt/etc/qemu
             type: DirectoryOrCreate
           name: servers
         - hostPath:
@@ -752,6 +812,10 @@ spec:
             path: /run/udev
             type: DirectoryOrCreate
           name: udev
+        - hostPath:
+            path: /etc
+            type: DirectoryOrCreate
+          name: node-etc
   updateStrategy:
     type: OnDelete
 ---
@@ -798,7 +862,9 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18774
-            - --module=nova.api.openstack.compute.wsgi:init_application()
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=nova.api.openstack.compute.wsgi:init_application
             - --processes=1
             - --threads=1
             - --master
@@ -807,7 +873,7 @@ spec:
             - --enable-threads
             - --thunder-lock
             - --buffer-size=65535
-            - --http-chunked-input
+            - --chunked-input-limit=16777216
             - "--add-header=Connection: close"
             - --hook-master-start=unix_signal:15 gracefully_kill_them_all
             - --worker-reload-mercy=50
@@ -1030,7 +1096,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-cfb16f1e503a
+                  name: nova-api-programs-0167dadf2b4a
         - emptyDir: {}
           name: state
 ---
@@ -1078,7 +1144,9 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18775
-            - --module=nova.api.metadata.wsgi:init_application()
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=nova.api.metadata.wsgi:init_application
             - --processes=1
             - --threads=1
             - --master
@@ -1087,7 +1155,7 @@ spec:
             - --enable-threads
             - --thunder-lock
             - --buffer-size=65535
-            - --http-chunked-input
+            - --chunked-input-limit=16777216
             - "--add-header=Connection: close"
             - --hook-master-start=unix_signal:15 gracefully_kill_them_all
             - --worker-reload-mercy=50
@@ -1315,7 +1383,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-cfb16f1e503a
+                  name: nova-api-programs-0167dadf2b4a
         - emptyDir: {}
           name: state
 ---
@@ -2193,6 +2261,107 @@ spec:
                 - mountPath: /var/lib/nova
                   name: state
           enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database.openstack.svc:3306
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-database
+                - name: OS_API_DATABASE__CONNECTION
+                  value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova_api?charset=utf8mb4
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova?charset=utf8mb4
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_PLACEMENT__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_NEUTRON__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_CINDER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+              image: genestack.local/openstack:2024.1
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 10m
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/nova
+                  name: config
+                  readOnly: true
+                - mountPath: /var/lib/nova
+                  name: state
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -2341,6 +2510,102 @@ spec:
                 - mountPath: /var/lib/nova
                   name: state
           enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - keystone-api.openstack.svc:5000
+                - nova-api.openstack.svc:8774
+              env:
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_PLACEMENT__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_NEUTRON__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_CINDER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+              image: genestack.local/openstack:2024.1
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 10m
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/nova
+                  name: config
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/nova
+                  name: state
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -2380,7 +2645,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-361eb3b45005
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-285bcfcaff0d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2392,7 +2657,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-db-sync-361eb3b45005
+  name: nova-api-db-sync-285bcfcaff0d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2498,6 +2763,107 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -2529,7 +2895,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-33254ae3c583
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-bde065be8da0
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2541,7 +2907,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-cells-33254ae3c583
+  name: nova-cells-bde065be8da0
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2650,6 +3016,110 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -2686,7 +3156,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-fee76270909f
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-bdb5074d273e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2698,7 +3168,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-db-sync-fee76270909f
+  name: nova-db-sync-bdb5074d273e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2804,6 +3274,107 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -2835,7 +3406,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-dcbeb0cb6852
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-6137e25ff3f6
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2847,7 +3418,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-discover-hosts-dcbeb0cb6852
+  name: nova-discover-hosts-6137e25ff3f6
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2954,6 +3525,107 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -2985,7 +3657,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-2aeef41826da
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-bd6eff18193e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2997,7 +3669,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-flavors-2aeef41826da
+  name: nova-flavors-bd6eff18193e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3097,6 +3769,102 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+            - nova-api.openstack.svc:8774
+          env:
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -3133,7 +3901,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-c7e0c64771e6
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-18a9229b7113
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3145,7 +3913,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-online-migrations-c7e0c64771e6
+  name: nova-online-migrations-18a9229b7113
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3251,6 +4019,107 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -3282,7 +4151,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-116fffe531c5
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-025cc28f64f3
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3294,7 +4163,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-116fffe531c5
+  name: nova-register-025cc28f64f3
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3357,6 +4226,66 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: NOVA_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -3386,7 +4315,7 @@ spec:
               - configMap:
                   name: nova-register-programs-0cf2c419b779
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-cfb16f1e503a
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-0167dadf2b4a
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -3401,11 +4330,12 @@ data:
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
-    # it speaks none.
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
 
     global
       nbthread 1
-      maxconn 500
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -3420,10 +4350,12 @@ data:
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
       timeout http-request 60s
       timeout connect 5s
-      # Who waits for longer is told to come back. The rest of half a minute is for the answer.
-      timeout queue 25s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 120s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -3433,7 +4365,95 @@ data:
       bind :"${PORT}" "${TLS[*]}"
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
+    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+    """
+
+    import importlib
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -3443,7 +4463,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-cfb16f1e503a
+  name: nova-api-programs-0167dadf2b4a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a
@@ -3509,7 +4529,7 @@ metadata:
   name: nova-cells-py-3bd87469865a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-189955338e1d
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-b8817ce8dd12
 apiVersion: v1
 data:
   connected.py: |
@@ -3591,16 +4611,20 @@ data:
     #!/bin/sh
     # Runs nova-compute with options that depend on the node. Configuration files come after this one, and win.
     #
-    # Usage: nova-compute.sh NOVA_COMPUTE ARGUMENT...      NAMESPACE and OS_DEFAULT__MY_IP are set
+    # Usage: nova-compute.sh NOVA_COMPUTE ARGUMENT...      NAMESPACE and OS_DEFAULT__MY_IP are set;
+    # CLUSTER_DOMAIN and MIGRATION_NETWORK, a CIDR, may be
     set -eu
     # KVM where the processors virtualise; they are emulated elsewhere.
     type=qemu
     if [ -c /dev/kvm ] && grep -qwE 'vmx|svm' /proc/cpuinfo; then type=kvm; fi
+    address=$OS_DEFAULT__MY_IP
+    [ -z "${MIGRATION_NETWORK:-}" ] ||
+      address=$(sh "${0%/*}/node-address.sh" "$MIGRATION_NETWORK" genestack:nova.migrationNetwork)
     # Other nodes reach it by its name as a pod, which is in its certificate.
     cat >/tmp/node.conf <<CONF
     [libvirt]
     virt_type = $type
-    live_migration_inbound_addr = $(echo "$OS_DEFAULT__MY_IP" | tr .: --).$NAMESPACE.pod.cluster.local
+    live_migration_inbound_addr = $(echo "$address" | tr .: --).$NAMESPACE.pod.${CLUSTER_DOMAIN:-cluster.local}
     CONF
     program=$1
     shift
@@ -3614,7 +4638,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-189955338e1d
+  name: nova-compute-programs-b8817ce8dd12
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-fd82cf2ed41b
@@ -3993,9 +5017,26 @@ metadata:
   name: nova-iscsiadm-ee9c045f4a96
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-sh-a8f0a97318de
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-651e7f0ba299
 apiVersion: v1
 data:
+  libvirt-state.sh: |
+    #!/bin/sh
+    # Copies instance definitions and volume keys from the node's /etc/libvirt, where earlier versions kept them, to
+    # /var/lib/libvirt/etc. /etc is read-only on Talos and its like.
+    #
+    #   libvirt-state.sh NODE_ETC TARGET
+    set -eu
+    done=$2/.copied
+    [ ! -e "$done" ] || exit 0
+    for folder in qemu secrets; do
+      mkdir -p "$2/$folder"
+      [ ! -d "$1/libvirt/$folder" ] || cp -a "$1/libvirt/$folder/." "$2/$folder/"
+    done
+    chmod 0700 "$2/secrets"
+    # The marker must not reach the disk before the files do.
+    sync --file-system "$2"
+    touch "$done"
   libvirt.sh: |
     #!/bin/sh
     # Runs libvirtd, alone on its node, on a socket that nova-compute shares. Running servers do not end with it.
@@ -4040,6 +5081,8 @@ data:
     # Nodes hand servers over to each other. Their libvirtds know each other by one certificate; QEMU, whose servers may be anyone's,
     # has another one, in a folder of the node's: servers outlive the files of the pod that started them.
     trust_nodes() {
+      [ -z "${MIGRATION_NETWORK:-}" ] ||
+        NODE_IP=$(sh "${0%/*}/node-address.sh" "$MIGRATION_NETWORK" genestack:nova.migrationNetwork)
       mkdir -p /etc/pki/CA /etc/pki/libvirt/private /var/lib/libvirt/migration
       install -m 0444 /node-certificates/libvirt-ca.crt /etc/pki/CA/cacert.pem
       install -m 0444 /node-certificates/qemu-ca.crt /var/lib/libvirt/migration/ca-cert.pem
@@ -4150,7 +5193,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-libvirt-sh-a8f0a97318de
+  name: nova-libvirt-programs-651e7f0ba299
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2
@@ -4784,6 +5827,27 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
+        - port: 8774
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 8775
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 6080
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
         - port: 9292
           protocol: TCP
       to:
@@ -4822,9 +5886,6 @@ spec:
         - endPort: 6399
           port: 5900
           protocol: TCP
-  ingress:
-    - ports:
-        - port: api
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: nova
@@ -4832,6 +5893,81 @@ spec:
   policyTypes:
     - Ingress
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 8774
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-metadata
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: metadata
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-metadata
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 8775
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: metadata
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-novncproxy
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: novncproxy
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-novncproxy
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 6080
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: novncproxy
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:policy/v1:PodDisruptionBudget nova-chart/PodDisruptionBudget/openstack/nova-api
 apiVersion: policy/v1

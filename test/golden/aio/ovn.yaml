@@ -110,6 +110,49 @@ spec:
       initContainers:
         - command:
             - sh
+            - /programs/own-openvswitch.sh
+          env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            - name: NODE_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.hostIP
+            - name: OVN_SB_DB
+              value: ssl:ovn-sb-0.openstack.svc:6642
+          image: genestack.local/ovn:25.03
+          imagePullPolicy: IfNotPresent
+          name: assert-owner
+          resources:
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/ovn-tls
+              name: identity
+              readOnly: true
+            - mountPath: /run/openvswitch
+              name: openvswitch
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /run/ovn
+              name: run
+        - command:
+            - sh
             - /programs/ovn-addresses.sh
             - sh
             - /programs/ovn-chassis.sh
@@ -164,6 +207,8 @@ spec:
         runAsGroup: 0
         runAsNonRoot: false
         runAsUser: 0
+        seLinuxOptions:
+          type: spc_t
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: ovn
@@ -183,13 +228,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-controller-programs-2500cd21c009
+                  name: ovn-controller-programs-a52093f87106
         - emptyDir: {}
           name: run
   updateStrategy:
     rollingUpdate:
       maxSurge: 0
-      maxUnavailable: 1
+      maxUnavailable: 10%
     type: RollingUpdate
 ---
 # kubernetes:apps/v1:DaemonSet ovn-chart/DaemonSet/openstack/ovn-ovsdb
@@ -291,6 +336,8 @@ spec:
         runAsGroup: 0
         runAsNonRoot: false
         runAsUser: 0
+        seLinuxOptions:
+          type: spc_t
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: ovn
@@ -415,6 +462,30 @@ spec:
       initContainers:
         - command:
             - sh
+            - /programs/own-openvswitch.sh
+          image: genestack.local/ovn:25.03
+          imagePullPolicy: IfNotPresent
+          name: assert-owner
+          resources:
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            privileged: true
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /run/openvswitch
+              name: openvswitch
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+        - command:
+            - sh
             - /programs/openvswitch-datapath.sh
             - userspace
           image: genestack.local/ovn:25.03
@@ -445,6 +516,8 @@ spec:
         runAsGroup: 0
         runAsNonRoot: false
         runAsUser: 0
+        seLinuxOptions:
+          type: spc_t
         seccompProfile:
           type: Unconfined
       serviceAccountName: ovn
@@ -460,7 +533,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-vswitchd-programs-9a60906df12d
+                  name: ovn-vswitchd-programs-db92354e0205
   updateStrategy:
     type: OnDelete
 ---
@@ -963,7 +1036,7 @@ spec:
           requests:
             storage: 1Gi
 ---
-# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-identity-38fae3d67464
+# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-identity-dc94445d1361
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -975,7 +1048,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-identity-38fae3d67464
+  name: ovn-identity-dc94445d1361
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1054,9 +1127,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-identity-programs-a96bb037a528
+                  name: ovn-identity-programs-56357d3494f0
 ---
-# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-schema-8e5147ff74d6
+# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-schema-eed90354f70a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1068,7 +1141,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-schema-8e5147ff74d6
+  name: ovn-schema-eed90354f70a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1125,6 +1198,62 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - ovn-nb-0.openstack.svc:6641
+            - ovn-sb-0.openstack.svc:6642
+          env:
+            - name: OVN_NB_DB
+              value: ssl:ovn-nb-0.openstack.svc:6641
+            - name: OVN_SB_DB
+              value: ssl:ovn-sb-0.openstack.svc:6642
+          image: genestack.local/ovn:25.03
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/ovn-tls
+              name: identity
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
       priorityClassName: openstack-infrastructure
       restartPolicy: Never
       securityContext:
@@ -1209,9 +1338,21 @@ metadata:
   name: ovn-addresses-sh-0a4549ed36de
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-2500cd21c009
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-a52093f87106
 apiVersion: v1
 data:
+  node-address.sh: |
+    #!/bin/sh
+    # Prints the node's own address in a network. The pod must use the host network.
+    #
+    #   node-address.sh CIDR SETTING      SETTING is named in the error
+    set -eu
+    address=$(ip -oneline -4 address show to "$1" | sed -n '1s|.* inet \([0-9.]*\).*|\1|p')
+    if [ -z "$address" ]; then
+      echo "this node has no address in $1: configure one on the node, or correct $2" | tee /dev/termination-log >&2
+      exit 1
+    fi
+    echo "$address"
   ovn-addresses.sh: |
     #!/bin/sh
     # Runs a program that speaks to OVN's databases:
@@ -1254,6 +1395,7 @@ data:
     #   ovn-chassis.sh DATAPATH TUNNEL ROLE [NETWORK:BRIDGE:INTERFACE...]
     #
     # DATAPATH is system or netdev, ROLE gateway or host; INTERFACE may be empty. NODE_NAME, NODE_IP and OVN_SB_DB are set.
+    # TUNNEL_NETWORK, a CIDR, selects another tunnel endpoint than NODE_IP; its interface must have an MTU of TUNNEL_MTU.
     set -eu
     datapath=$1 tunnel=$2 role=$3
     shift 3
@@ -1268,13 +1410,28 @@ data:
     identify() { vsctl set Open_vSwitch . "external-ids:$1=\"$2\""; }
     forget() { vsctl remove Open_vSwitch . external-ids "$1"; }
 
+    endpoint=$NODE_IP
+    [ -z "${TUNNEL_NETWORK:-}" ] ||
+      endpoint=$(sh "${0%/*}/node-address.sh" "$TUNNEL_NETWORK" genestack:neutron.tunnelNetwork)
+
+    # With a smaller MTU, small packets would pass and large ones vanish.
+    if [ -n "${TUNNEL_MTU:-}" ]; then
+      device=$(ip -oneline address show to "$endpoint" | sed -n '1s/^[0-9]*: *\([^ ]*\).*/\1/p')
+      mtu=$(ip -oneline link show dev "$device" | sed 's/.* mtu \([0-9]*\).*/\1/')
+      if [ "$mtu" -lt "$TUNNEL_MTU" ]; then
+        echo "$device, this node's tunnel endpoint, has an MTU of $mtu: raise it to $TUNNEL_MTU, or lower genestack:neutron.mtu" |
+          tee /dev/termination-log >&2
+        exit 1
+      fi
+    fi
+
     # The name by which Nova and Neutron know the node.
     identify system-id "$NODE_NAME"
     identify hostname "$NODE_NAME"
     identify ovn-remote "$OVN_SB_DB"
     identify ovn-remote-probe-interval 60000
     identify ovn-encap-type "$tunnel"
-    identify ovn-encap-ip "$NODE_IP"
+    identify ovn-encap-ip "$endpoint"
     identify ovn-bridge-datapath-type "$datapath"
     # While OVN is updated, flows of a northd that is newer than this controller wait until it is as new, and the node goes on with
     # those that it has. One that has none takes them all: where its image is not quite northd's, it would wait for ever.
@@ -1305,6 +1462,36 @@ data:
       forget ovn-chassis-mac-mappings
     fi
     if [ "$role" = gateway ]; then identify ovn-cms-options enable-chassis-as-gw; else forget ovn-cms-options; fi
+  own-openvswitch.sh: |
+    #!/bin/sh
+    # Waits until the node's Open vSwitch is this cloud's own, and fails if it is not:
+    #
+    #   own-openvswitch.sh [SECONDS]
+    #
+    # Kube-OVN, OVN-Kubernetes and distributions use the same folder and the same keys in the database, so writing to theirs
+    # can take the node's network down. Only our ovsdb-server has the control socket db.ctl; theirs is named after its PID.
+    set -eu
+    folder=/run/openvswitch
+    left=${1:-120}
+
+    refuse() {
+      echo "$*" | tee /dev/termination-log >&2
+      exit 1
+    }
+
+    answers() { ovs-appctl --timeout=5 --target="$1" version >/dev/null 2>&1; }
+
+    while :; do
+      for socket in "$folder"/ovsdb-server.*.ctl; do
+        ! answers "$socket" ||
+          refuse "another Open vSwitch runs on this node ($socket), and is left untouched." \
+            "Stop it if it is the distribution's, or remove the node's compute and network labels"
+      done
+      ! answers "$folder/db.ctl" || exit 0
+      [ "$left" -gt 0 ] || refuse "this cloud's Open vSwitch does not run on this node: see the log of its pod ovn-ovsdb"
+      left=$((left - 1))
+      sleep 1
+    done
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1314,7 +1501,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-controller-programs-2500cd21c009
+  name: ovn-controller-programs-a52093f87106
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-9c92bcacbb98
@@ -1436,7 +1623,7 @@ metadata:
   name: ovn-database-sh-9c92bcacbb98
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-identity-programs-a96bb037a528
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-identity-programs-56357d3494f0
 apiVersion: v1
 data:
   keys.py: |
@@ -1547,10 +1734,15 @@ data:
     import os
     import pathlib
     import ssl
+    import time
     import typing
+    import urllib.error
     import urllib.request
 
     ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
 
 
     def read(name: str) -> str:
@@ -1570,8 +1762,25 @@ data:
             headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
-        with urllib.request.urlopen(request, context=context, timeout=30) as response:
-            return json.load(response)
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1581,7 +1790,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-identity-programs-a96bb037a528
+  name: ovn-identity-programs-56357d3494f0
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-openvswitch-database-sh-23c51a1482d7
@@ -1681,7 +1890,7 @@ metadata:
   name: ovn-schema-programs-a81c70b0d6fc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-vswitchd-programs-9a60906df12d
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-vswitchd-programs-db92354e0205
 apiVersion: v1
 data:
   openvswitch-datapath.sh: |
@@ -1753,6 +1962,36 @@ data:
     done
     shift
     exec "$@"
+  own-openvswitch.sh: |
+    #!/bin/sh
+    # Waits until the node's Open vSwitch is this cloud's own, and fails if it is not:
+    #
+    #   own-openvswitch.sh [SECONDS]
+    #
+    # Kube-OVN, OVN-Kubernetes and distributions use the same folder and the same keys in the database, so writing to theirs
+    # can take the node's network down. Only our ovsdb-server has the control socket db.ctl; theirs is named after its PID.
+    set -eu
+    folder=/run/openvswitch
+    left=${1:-120}
+
+    refuse() {
+      echo "$*" | tee /dev/termination-log >&2
+      exit 1
+    }
+
+    answers() { ovs-appctl --timeout=5 --target="$1" version >/dev/null 2>&1; }
+
+    while :; do
+      for socket in "$folder"/ovsdb-server.*.ctl; do
+        ! answers "$socket" ||
+          refuse "another Open vSwitch runs on this node ($socket), and is left untouched." \
+            "Stop it if it is the distribution's, or remove the node's compute and network labels"
+      done
+      ! answers "$folder/db.ctl" || exit 0
+      [ "$left" -gt 0 ] || refuse "this cloud's Open vSwitch does not run on this node: see the log of its pod ovn-ovsdb"
+      left=$((left - 1))
+      sleep 1
+    done
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1762,7 +2001,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-vswitchd-programs-9a60906df12d
+  name: ovn-vswitchd-programs-db92354e0205
   namespace: openstack
 ---
 # kubernetes:core/v1:Service ovn-chart/Service/openstack/ovn-nb
@@ -1946,9 +2185,6 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: openstack
-  ingress:
-    - ports:
-        - port: api
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: ovn
@@ -2009,7 +2245,8 @@ spec:
             matchLabels:
               app.kubernetes.io/name: octavia
       ports:
-        - port: server
+        - port: 6641
+          protocol: TCP
     - from:
         - podSelector:
             matchLabels:
@@ -2041,6 +2278,9 @@ metadata:
   namespace: openstack
 spec:
   ingress:
+    - ports:
+        - port: 6642
+          protocol: TCP
     - from:
         - podSelector:
             matchLabels:

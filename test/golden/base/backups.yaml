@@ -150,7 +150,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-3470a36a92a8
+                      name: backup-drill-programs-57bc8a96f427
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -330,7 +330,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-42627da52990
+                      name: backup-before-programs-671bf08c995b
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -338,7 +338,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-f843c410f868
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-26ea08e575cf
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -350,7 +350,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-f843c410f868
+  name: backup-before-26ea08e575cf
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -500,11 +500,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-42627da52990
+                  name: backup-before-programs-671bf08c995b
         - emptyDir: {}
           name: work
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-key-9eeaee80501d
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-key-80ffd5811e36
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -516,7 +516,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-key-9eeaee80501d
+  name: backup-key-80ffd5811e36
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -594,11 +594,65 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-key-programs-a96bb037a528
+                  name: backup-key-programs-56357d3494f0
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-42627da52990
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-671bf08c995b
 apiVersion: v1
 data:
+  backup_retry.py: |
+    """Retries the connections of backup pods until a deadline: CONNECT_DEADLINE_SECONDS, by default 120.
+
+    Where NetworkPolicies are enforced, a new pod's connections are refused until the network plugin has learned its address.
+    Nothing is printed while retrying, because the CLI parses the logs of backup pods.
+    """
+
+    import os
+    import socket
+    import ssl
+    import sys
+    import time
+    import urllib.error
+    import urllib.parse
+    from collections.abc import Callable
+    from typing import TypeVar
+
+    Result = TypeVar("Result")
+
+
+    def retry(request: Callable[[], Result], peer: str, is_transient: Callable[[Exception], bool]) -> Result:
+        seconds = int(os.environ.get("CONNECT_DEADLINE_SECONDS", "120"))
+        deadline = time.monotonic() + seconds
+        while True:
+            try:
+                return request()
+            except Exception as error:
+                if not is_transient(error):
+                    raise
+                if time.monotonic() >= deadline:
+                    remedy = "check that it is running and that no NetworkPolicy or firewall blocks the connection"
+                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  remedy: {remedy}")
+            time.sleep(1)
+
+
+    def is_unreachable(error: Exception) -> bool:
+        """An HTTP status or an untrusted certificate is an answer, which waiting does not change."""
+        cause = error.reason if isinstance(error, urllib.error.URLError) else error
+        return isinstance(cause, OSError) and not isinstance(cause, ssl.SSLCertVerificationError)
+
+
+    def memcached(address: str) -> socket.socket:
+        host, port = address.rsplit(":", 1)
+        return retry(lambda: socket.create_connection((host, int(port)), timeout=30), f"memcached at {address}", is_unreachable)
+
+
+    def object_store(endpoint: str, request: Callable[[], Result]) -> Result:
+        # Only the image that is used with an object store has botocore.
+        from botocore import exceptions
+
+        url = urllib.parse.urlsplit(endpoint)
+        address = f"{url.hostname}:{url.port or (80 if url.scheme == 'http' else 443)}"
+        transient = (exceptions.EndpointConnectionError, exceptions.ConnectTimeoutError, exceptions.ConnectionClosedError)
+        return retry(request, f"the object store at {address}", lambda error: isinstance(error, transient))
   count-rows.sh: |
     #!/bin/bash
     # Says how many rows each database has got since a moment, as far as its tables know when their rows were made.
@@ -606,6 +660,7 @@ data:
     #   count-rows.sh MOMENT OPTION...      MOMENT: 20261222T093000Z; OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
     moment=${1//[!0-9]/} server=("${@:2}")
+    bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names; }
 
     counts=$(sql <<<"SELECT CONCAT('SELECT ''', table_schema, ''' AS name, COUNT(*) AS number
@@ -622,6 +677,7 @@ data:
     #   dump-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
     folder=$1 server=("${@:2}")
+    bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
       AND table_schema NOT REGEXP '_(restored|replaced)$'"
@@ -639,8 +695,9 @@ data:
     dump() {
       sql "SELECT table_schema, SUM(data_length + index_length) FROM information_schema.tables
         WHERE $own GROUP BY table_schema" >"$folder/databases.tsv"
-      # The restores that have ended; there is no such table before the first.
-      sql "SELECT name FROM genestack.restores" >"$folder/restores" 2>/dev/null || true
+      # The restores that have finished (see restore-state.sh). Either table may be missing.
+      pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
+      sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" >"$folder/restores" 2>/dev/null || true
       readarray -t names < <(cut --fields=1 "$folder/databases.tsv")
       [ ${#names[@]} -gt 0 ] || exit 0
 
@@ -654,12 +711,17 @@ data:
 
     # The transaction keeps rows as they were, and not tables: one that an update changes meanwhile is written as it is later, and the
     # log would change it once more.
-    known=
+    # Such a change can also make the dump fail, so a failure counts only if the schema stayed the same.
+    known='' status=0
     while true; do
       current=$(tables)
-      [ "$current" != "$known" ] || break
+      [ "$current" != "$known" ] || exit "$status"
       known=$current
-      dump
+      # Not `dump || status=$?`, which would turn errexit off inside the function.
+      set +e
+      (set -e && dump)
+      status=$?
+      set -e
     done
   keys.py: |
     """Makes and rotates the keys in a Secret. What is there already is never made anew: it has encrypted something.
@@ -769,10 +831,15 @@ data:
     import os
     import pathlib
     import ssl
+    import time
     import typing
+    import urllib.error
     import urllib.request
 
     ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
 
 
     def read(name: str) -> str:
@@ -792,8 +859,25 @@ data:
             headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
-        with urllib.request.urlopen(request, context=context, timeout=30) as response:
-            return json.load(response)
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
   restore_points.py: |
     """Keeps restore points: all databases of the cloud, and the keys without which they are worth nothing.
 
@@ -831,13 +915,13 @@ data:
     import os
     import pathlib
     import shutil
-    import socket
     import subprocess
     import sys
     import time
     import urllib.error
     from typing import BinaryIO, NoReturn
 
+    import backup_retry
     import keys
 
     CONFIGURATION = "/etc/backup/backup.json"
@@ -880,9 +964,10 @@ data:
             import botocore.config
 
             # A name of its own for each bucket is more than most stores have.
-            settings = botocore.config.Config(s3={"addressing_style": "path"})
+            settings = botocore.config.Config(s3={"addressing_style": "path"}, connect_timeout=20)
             self.bucket = boto3.resource("s3", endpoint_url=endpoint, config=settings).Bucket(bucket)
             self.prefix = f"{folder}/"
+            backup_retry.object_store(endpoint, lambda: list(self.bucket.objects.filter(Prefix=self.prefix).page_size(1).limit(1)))
 
         def files(self, point: str = "") -> list[str]:
             found = self.bucket.objects.filter(Prefix=self.prefix + point)
@@ -1231,8 +1316,7 @@ data:
     def finish(folder: str, *servers: str) -> None:
         put_keys(folder)
         for server in servers:
-            host, port = server.rsplit(":", 1)
-            with socket.create_connection((host, int(port)), timeout=30) as connection:
+            with backup_retry.memcached(server) as connection:
                 connection.sendall(b"flush_all\r\n")
                 print(f"{server}: {connection.recv(64).decode().strip()}")
 
@@ -1277,6 +1361,35 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  wait-for-database.sh: |
+    #!/bin/bash
+    # Waits until MariaDB accepts a connection. Where NetworkPolicies are enforced, a new pod's connections are refused until the
+    # network plugin has learned its address. Prints nothing on success, because the CLI parses the logs of these pods.
+    #
+    #   wait-for-database.sh OPTION...      OPTION: of the MariaDB client; CONNECT_DEADLINE_SECONDS defaults to 120
+    set -euo pipefail
+    deadline=${CONNECT_DEADLINE_SECONDS:-120}
+    # Unreachable or unknown host, connection closed by the proxy (also during the TLS handshake), too many connections, Galera node
+    # not ready, shutdown in progress. https://mariadb.com/kb/en/mariadb-error-code-reference/
+    transient='ERROR (2002|2003|2005|2006|2013|2026|1040|1047|1053)\b'
+
+    address=localhost
+    for option in "$@"; do
+      [[ $option != --host=* ]] || address=${option#--host=}:3306
+    done
+
+    until error=$(mariadb "$@" --connect-timeout=5 -e "SELECT 1" 2>&1 >/dev/null </dev/null); do
+      if [[ ! $error =~ $transient ]]; then
+        echo "Cannot log in to MariaDB at $address: $error" >&2
+        exit 1
+      fi
+      if ((SECONDS >= deadline)); then
+        echo "Cannot connect to MariaDB at $address after $deadline s: $error" >&2
+        echo "  remedy: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
+        exit 1
+      fi
+      sleep 1
+    done
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1286,12 +1399,66 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-42627da52990
+  name: backup-before-programs-671bf08c995b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-3470a36a92a8
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-57bc8a96f427
 apiVersion: v1
 data:
+  backup_retry.py: |
+    """Retries the connections of backup pods until a deadline: CONNECT_DEADLINE_SECONDS, by default 120.
+
+    Where NetworkPolicies are enforced, a new pod's connections are refused until the network plugin has learned its address.
+    Nothing is printed while retrying, because the CLI parses the logs of backup pods.
+    """
+
+    import os
+    import socket
+    import ssl
+    import sys
+    import time
+    import urllib.error
+    import urllib.parse
+    from collections.abc import Callable
+    from typing import TypeVar
+
+    Result = TypeVar("Result")
+
+
+    def retry(request: Callable[[], Result], peer: str, is_transient: Callable[[Exception], bool]) -> Result:
+        seconds = int(os.environ.get("CONNECT_DEADLINE_SECONDS", "120"))
+        deadline = time.monotonic() + seconds
+        while True:
+            try:
+                return request()
+            except Exception as error:
+                if not is_transient(error):
+                    raise
+                if time.monotonic() >= deadline:
+                    remedy = "check that it is running and that no NetworkPolicy or firewall blocks the connection"
+                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  remedy: {remedy}")
+            time.sleep(1)
+
+
+    def is_unreachable(error: Exception) -> bool:
+        """An HTTP status or an untrusted certificate is an answer, which waiting does not change."""
+        cause = error.reason if isinstance(error, urllib.error.URLError) else error
+        return isinstance(cause, OSError) and not isinstance(cause, ssl.SSLCertVerificationError)
+
+
+    def memcached(address: str) -> socket.socket:
+        host, port = address.rsplit(":", 1)
+        return retry(lambda: socket.create_connection((host, int(port)), timeout=30), f"memcached at {address}", is_unreachable)
+
+
+    def object_store(endpoint: str, request: Callable[[], Result]) -> Result:
+        # Only the image that is used with an object store has botocore.
+        from botocore import exceptions
+
+        url = urllib.parse.urlsplit(endpoint)
+        address = f"{url.hostname}:{url.port or (80 if url.scheme == 'http' else 443)}"
+        transient = (exceptions.EndpointConnectionError, exceptions.ConnectTimeoutError, exceptions.ConnectionClosedError)
+        return retry(request, f"the object store at {address}", lambda error: isinstance(error, transient))
   check-databases.sh: |
     #!/bin/bash
     # Has a server check every table, and that the rows are there which others name, and says how many tables there are.
@@ -1428,10 +1595,15 @@ data:
     import os
     import pathlib
     import ssl
+    import time
     import typing
+    import urllib.error
     import urllib.request
 
     ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
 
 
     def read(name: str) -> str:
@@ -1451,8 +1623,25 @@ data:
             headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
-        with urllib.request.urlopen(request, context=context, timeout=30) as response:
-            return json.load(response)
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
   load-restore-point.sh: |
     #!/bin/bash
     # Loads a restore point into a server of its own, which nobody else can reach, takes it on to the end of its log, and runs another
@@ -1532,13 +1721,13 @@ data:
     import os
     import pathlib
     import shutil
-    import socket
     import subprocess
     import sys
     import time
     import urllib.error
     from typing import BinaryIO, NoReturn
 
+    import backup_retry
     import keys
 
     CONFIGURATION = "/etc/backup/backup.json"
@@ -1581,9 +1770,10 @@ data:
             import botocore.config
 
             # A name of its own for each bucket is more than most stores have.
-            settings = botocore.config.Config(s3={"addressing_style": "path"})
+            settings = botocore.config.Config(s3={"addressing_style": "path"}, connect_timeout=20)
             self.bucket = boto3.resource("s3", endpoint_url=endpoint, config=settings).Bucket(bucket)
             self.prefix = f"{folder}/"
+            backup_retry.object_store(endpoint, lambda: list(self.bucket.objects.filter(Prefix=self.prefix).page_size(1).limit(1)))
 
         def files(self, point: str = "") -> list[str]:
             found = self.bucket.objects.filter(Prefix=self.prefix + point)
@@ -1932,8 +2122,7 @@ data:
     def finish(folder: str, *servers: str) -> None:
         put_keys(folder)
         for server in servers:
-            host, port = server.rsplit(":", 1)
-            with socket.create_connection((host, int(port)), timeout=30) as connection:
+            with backup_retry.memcached(server) as connection:
                 connection.sendall(b"flush_all\r\n")
                 print(f"{server}: {connection.recv(64).decode().strip()}")
 
@@ -1987,7 +2176,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-3470a36a92a8
+  name: backup-drill-programs-57bc8a96f427
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa
@@ -2031,7 +2220,7 @@ metadata:
   name: backup-json-8488f3be4baa
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-key-programs-a96bb037a528
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-key-programs-56357d3494f0
 apiVersion: v1
 data:
   keys.py: |
@@ -2142,10 +2331,15 @@ data:
     import os
     import pathlib
     import ssl
+    import time
     import typing
+    import urllib.error
     import urllib.request
 
     ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
 
 
     def read(name: str) -> str:
@@ -2165,8 +2359,25 @@ data:
             headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
-        with urllib.request.urlopen(request, context=context, timeout=30) as response:
-            return json.load(response)
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -2176,7 +2387,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-key-programs-a96bb037a528
+  name: backup-key-programs-56357d3494f0
   namespace: openstack
 ---
 # kubernetes:core/v1:PersistentVolumeClaim backups-chart/PersistentVolumeClaim/openstack/backup-points
@@ -2288,9 +2499,6 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: openstack
-  ingress:
-    - ports:
-        - port: api
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: backup

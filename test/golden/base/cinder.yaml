@@ -41,7 +41,9 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18776
-            - --module=cinder.wsgi.wsgi:initialize_application()
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=cinder.wsgi.wsgi:initialize_application
             - --processes=2
             - --threads=1
             - --master
@@ -50,7 +52,7 @@ spec:
             - --enable-threads
             - --thunder-lock
             - --buffer-size=65535
-            - --http-chunked-input
+            - --chunked-input-limit=16777216
             - "--add-header=Connection: close"
             - --hook-master-start=unix_signal:15 gracefully_kill_them_all
             - --worker-reload-mercy=50
@@ -203,6 +205,100 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_COORDINATION__BACKEND_URL
+              value: mysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder
+          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
       securityContext:
         fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
@@ -257,7 +353,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-api-programs-cfb16f1e503a
+                  name: cinder-api-programs-0167dadf2b4a
         - emptyDir: {}
           name: state
 ---
@@ -602,6 +698,95 @@ spec:
                 - mountPath: /var/lib/cinder
                   name: state
           enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database-proxy.openstack.svc:3306
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-database
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_NOVA__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+              image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/cinder
+                  name: config
+                  readOnly: true
+                - mountPath: /var/lib/cinder
+                  name: state
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -747,6 +932,100 @@ spec:
                 - mountPath: /var/lib/cinder
                   name: state
           enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database-proxy.openstack.svc:3306
+                - keystone-api.openstack.svc:5000
+                - cinder-api.openstack.svc:8776
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-database
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_NOVA__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+              image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/cinder
+                  name: config
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/cinder
+                  name: state
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -786,7 +1065,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-8b4a7df8af05
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-97d4c88d6d41
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -798,7 +1077,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-db-sync-8b4a7df8af05
+  name: cinder-db-sync-97d4c88d6d41
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -892,6 +1171,95 @@ spec:
             - mountPath: /var/lib/cinder
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -923,7 +1291,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-a8d9629178a8
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-149b5b3ad7d3
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -935,7 +1303,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-online-migrations-a8d9629178a8
+  name: cinder-online-migrations-149b5b3ad7d3
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1029,6 +1397,95 @@ spec:
             - mountPath: /var/lib/cinder
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -1060,7 +1517,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-2c5d4017345e
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-fe6bf2bcc33e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1072,7 +1529,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-2c5d4017345e
+  name: cinder-register-fe6bf2bcc33e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1135,6 +1592,66 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: CINDER_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -1164,7 +1681,7 @@ spec:
               - configMap:
                   name: cinder-register-programs-918d00a06ba9
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-5debf8638026
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-50131d5518bd
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1176,7 +1693,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-volume-types-5debf8638026
+  name: cinder-volume-types-50131d5518bd
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1272,6 +1789,98 @@ spec:
             - mountPath: /var/lib/cinder
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -1308,7 +1917,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-cfb16f1e503a
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-0167dadf2b4a
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1323,11 +1932,12 @@ data:
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
-    # it speaks none.
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
 
     global
       nbthread 1
-      maxconn 500
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1342,10 +1952,12 @@ data:
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
       timeout http-request 60s
       timeout connect 5s
-      # Who waits for longer is told to come back. The rest of half a minute is for the answer.
-      timeout queue 25s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 120s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -1355,7 +1967,95 @@ data:
       bind :"${PORT}" "${TLS[*]}"
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
+    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+    """
+
+    import importlib
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1365,7 +2065,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-api-programs-cfb16f1e503a
+  name: cinder-api-programs-0167dadf2b4a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-d54d002e6345
@@ -2111,6 +2811,13 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
+        - port: 8776
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
         - port: 9292
           protocol: TCP
       to:
@@ -2131,9 +2838,6 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: openstack
-  ingress:
-    - ports:
-        - port: api
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: cinder
@@ -2141,6 +2845,31 @@ spec:
   policyTypes:
     - Ingress
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy cinder-chart/NetworkPolicy/openstack/cinder-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 8776
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: cinder
+      app.kubernetes.io/name: cinder
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:policy/v1:PodDisruptionBudget cinder-chart/PodDisruptionBudget/openstack/cinder-api
 apiVersion: policy/v1

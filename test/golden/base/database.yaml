@@ -93,7 +93,7 @@ spec:
           name: configuration
   updateStrategy:
     rollingUpdate:
-      maxSurge: 1
+      maxSurge: 10%
       maxUnavailable: 0
 ---
 # kubernetes:core/v1:ConfigMap database-proxy-chart/ConfigMap/openstack/database-proxy
@@ -271,7 +271,7 @@ spec:
     - from:
         - podSelector: {}
       ports:
-        - port: mariadb
+        - port: 3306
   podSelector:
     matchLabels:
       app.kubernetes.io/component: proxy

@@ -243,7 +243,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-programs-873302fb763d
+                  name: glance-api-programs-8ce65b3e3661
 ---
 # kubernetes:autoscaling/v2:HorizontalPodAutoscaler glance-chart/HorizontalPodAutoscaler/openstack/glance-api
 apiVersion: autoscaling/v2
@@ -383,6 +383,85 @@ spec:
                 - mountPath: /var/lib/glance
                   name: state
           enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database-proxy.openstack.svc:3306
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: glance-database
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://glance:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/glance?charset=utf8mb4
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: glance-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://glance:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/glance
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: glance-keystone
+                - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: glance-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: glance-keystone
+              image: quay.io/airshipit/glance:2024.1-ubuntu_jammy
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/glance
+                  name: config
+                  readOnly: true
+                - mountPath: /var/lib/glance
+                  name: state
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -417,7 +496,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-contract-bb8cc659bf86
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-contract-270a3bd9e3e2
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -429,7 +508,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-db-contract-bb8cc659bf86
+  name: glance-db-contract-270a3bd9e3e2
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -512,6 +591,85 @@ spec:
             - mountPath: /var/lib/glance
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://glance:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/glance?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://glance:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/glance
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+          image: quay.io/airshipit/glance:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/glance
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/glance
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -543,7 +701,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-sync-f841c488cb00
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-sync-205edb8607f2
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -555,7 +713,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-db-sync-f841c488cb00
+  name: glance-db-sync-205edb8607f2
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -641,6 +799,88 @@ spec:
             - mountPath: /var/lib/glance
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://glance:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/glance?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://glance:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/glance
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+          image: quay.io/airshipit/glance:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/glance
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/glance
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -677,7 +917,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-metadefs-6b725b4a9335
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-metadefs-551b3a10d366
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -689,7 +929,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-metadefs-6b725b4a9335
+  name: glance-metadefs-551b3a10d366
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -773,6 +1013,85 @@ spec:
             - mountPath: /var/lib/glance
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://glance:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/glance?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://glance:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/glance
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+          image: quay.io/airshipit/glance:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/glance
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/glance
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -804,7 +1123,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-e0d4a0917fd5
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-6ce2d3fba990
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -816,7 +1135,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-e0d4a0917fd5
+  name: glance-register-6ce2d3fba990
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -879,6 +1198,66 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: GLANCE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+          image: quay.io/airshipit/glance:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -1011,7 +1390,7 @@ metadata:
   name: glance-api-conf-7385c378a054
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-873302fb763d
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-8ce65b3e3661
 apiVersion: v1
 data:
   answers.py: |
@@ -1068,11 +1447,12 @@ data:
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
-    # it speaks none.
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
 
     global
       nbthread 1
-      maxconn 500
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1087,10 +1467,12 @@ data:
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
       timeout http-request 60s
       timeout connect 5s
-      # Who waits for longer is told to come back. The rest of half a minute is for the answer.
-      timeout queue 25s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 120s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -1100,6 +1482,18 @@ data:
       bind :"${PORT}" "${TLS[*]}"
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
 immutable: true
 kind: ConfigMap
@@ -1110,7 +1504,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-api-programs-873302fb763d
+  name: glance-api-programs-8ce65b3e3661
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-db-sh-c823e362af28
@@ -1523,6 +1917,13 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
+        - port: 9292
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
         - port: 9311
           protocol: TCP
       to:
@@ -1563,9 +1964,6 @@ spec:
             except:
               - fc00::/7
               - fe80::/10
-  ingress:
-    - ports:
-        - port: api
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: glance
@@ -1573,6 +1971,31 @@ spec:
   policyTypes:
     - Ingress
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy glance-chart/NetworkPolicy/openstack/glance-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: glance
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: glance
+    app.kubernetes.io/part-of: genestack
+  name: glance-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 9292
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: glance
+      app.kubernetes.io/name: glance
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:policy/v1:PodDisruptionBudget glance-chart/PodDisruptionBudget/openstack/glance-api
 apiVersion: policy/v1

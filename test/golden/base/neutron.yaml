@@ -124,12 +124,15 @@ spec:
       hostNetwork: true
       nodeSelector:
         openstack-network-node: enabled
+      priorityClassName: openstack-infrastructure
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch
         runAsGroup: 0
         runAsNonRoot: false
         runAsUser: 0
+        seLinuxOptions:
+          type: spc_t
         seccompProfile:
           type: Unconfined
       serviceAccountName: neutron
@@ -164,7 +167,7 @@ spec:
   updateStrategy:
     rollingUpdate:
       maxSurge: 0
-      maxUnavailable: 1
+      maxUnavailable: 10%
     type: RollingUpdate
 ---
 # kubernetes:apps/v1:Deployment neutron-chart/Deployment/openstack/neutron-api
@@ -210,6 +213,8 @@ spec:
         - command:
             - sh
             - /programs/ovn-addresses.sh
+            - /var/lib/openstack/bin/python
+            - /programs/neutron_server.py
             - /var/lib/openstack/bin/neutron-server
             - --config-file=/etc/neutron/neutron.conf
             - --config-file=/etc/neutron/ml2_conf.ini
@@ -429,7 +434,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-api-programs-0ab91e97a26a
+                  name: neutron-api-programs-38a8cd2b925d
         - emptyDir: {}
           name: state
 ---
@@ -589,6 +594,104 @@ spec:
                 - mountPath: /var/lib/neutron
                   name: state
           enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database-proxy.openstack.svc:3306
+                - ovn-nb-0.openstack.svc:6641,ovn-nb-1.openstack.svc:6641,ovn-nb-2.openstack.svc:6641
+                - ovn-sb-0.openstack.svc:6642,ovn-sb-1.openstack.svc:6642,ovn-sb-2.openstack.svc:6642
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: neutron-database
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: neutron-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/neutron
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: neutron-keystone
+                - name: OS_NOVA__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: neutron-keystone
+                - name: OS_PLACEMENT__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: neutron-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: neutron-keystone
+                - name: OS_OVN__OVN_NB_CONNECTION
+                  value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
+                - name: OS_OVN__OVN_SB_CONNECTION
+                  value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
+                - name: OS_OVN__NEUTRON_SYNC_MODE
+                  value: repair
+              image: quay.io/airshipit/neutron:2024.1-ubuntu_jammy
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/neutron
+                  name: config
+                  readOnly: true
+                - mountPath: /etc/ovn-tls
+                  name: ovn
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/neutron
+                  name: state
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -634,7 +737,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-db-sync-bf7b7043e813
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-db-sync-7181ae6eede0
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -646,7 +749,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-db-sync-bf7b7043e813
+  name: neutron-db-sync-7181ae6eede0
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -736,6 +839,90 @@ spec:
             - mountPath: /var/lib/neutron
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/neutron
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+          image: quay.io/airshipit/neutron:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/neutron
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/neutron
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -771,7 +958,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-cb2315f18f1f
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-9270bf48d67a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -783,7 +970,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-cb2315f18f1f
+  name: neutron-register-9270bf48d67a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -846,6 +1033,66 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: NEUTRON_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+          image: quay.io/airshipit/neutron:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -875,7 +1122,7 @@ spec:
               - configMap:
                   name: neutron-register-programs-796135405d43
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-0ab91e97a26a
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-38a8cd2b925d
 apiVersion: v1
 data:
   answers.py: |
@@ -920,6 +1167,39 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  neutron_server.py: |
+    """Runs neutron-server (until 2024.2) so that it reads chunked request bodies.
+
+    eventlet decodes them but does not set `wsgi.input_terminated`, without which WebOb takes a body of unknown length as empty.
+
+    Usage: neutron_server.py NEUTRON-SERVER OPTION...
+    """
+
+    import runpy
+    import sys
+    from typing import Any
+
+    # isort: off
+    # First: it monkey-patches the standard library.
+    import neutron.cmd.eventlet  # noqa: F401
+    from eventlet.wsgi import HttpProtocol
+    # isort: on
+
+    get_environ = HttpProtocol.get_environ
+
+
+    def get_terminated_environ(self: HttpProtocol) -> dict[str, Any]:
+        environ = get_environ(self)
+        if environ["wsgi.input"].chunked_input:
+            environ["wsgi.input_terminated"] = True
+        return environ
+
+
+    HttpProtocol.get_environ = get_terminated_environ
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -967,11 +1247,12 @@ data:
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
-    # it speaks none.
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
 
     global
       nbthread 1
-      maxconn 500
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -986,10 +1267,12 @@ data:
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
       timeout http-request 60s
       timeout connect 5s
-      # Who waits for longer is told to come back. The rest of half a minute is for the answer.
-      timeout queue 25s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 120s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -999,6 +1282,18 @@ data:
       bind :"${PORT}" "${TLS[*]}"
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
 immutable: true
 kind: ConfigMap
@@ -1009,7 +1304,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-api-programs-0ab91e97a26a
+  name: neutron-api-programs-38a8cd2b925d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-6595e2cee422
@@ -1800,14 +2095,7 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
-        - port: 6641
-          protocol: TCP
-      to:
-        - namespaceSelector:
-            matchLabels:
-              kubernetes.io/metadata.name: openstack
-    - ports:
-        - port: 6642
+        - port: 9696
           protocol: TCP
       to:
         - namespaceSelector:
@@ -1827,9 +2115,20 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: openstack
-  ingress:
     - ports:
-        - port: api
+        - port: 6641
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 6642
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: neutron
@@ -1837,6 +2136,31 @@ spec:
   policyTypes:
     - Ingress
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy neutron-chart/NetworkPolicy/openstack/neutron-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 9696
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: neutron
+      app.kubernetes.io/name: neutron
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:policy/v1:PodDisruptionBudget neutron-chart/PodDisruptionBudget/openstack/neutron-api
 apiVersion: policy/v1

@@ -80,6 +80,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
+            - name: OS_CACHE__MEMCACHE_SERVERS
+              value: cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
             - name: OS_DEFAULT__HOST
               valueFrom:
                 fieldRef:
@@ -94,6 +96,8 @@ spec:
                   fieldPath: metadata.namespace
             - name: PATH
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
+            - name: CLUSTER_DOMAIN
+              value: cluster.local
           image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -160,10 +164,6 @@ spec:
             - mountPath: /helpers
               name: helpers
               readOnly: true
-            - mountPath: /etc/iscsi
-              name: iscsi
-            - mountPath: /var/lib/iscsi
-              name: iscsi-nodes
             - mountPath: /var/lib/libvirt
               mountPropagation: Bidirectional
               name: libvirt
@@ -275,6 +275,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
+            - name: OS_CACHE__MEMCACHE_SERVERS
+              value: cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
             - name: OS_DEFAULT__HOST
               valueFrom:
                 fieldRef:
@@ -289,6 +291,8 @@ spec:
                   fieldPath: metadata.namespace
             - name: PATH
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
+            - name: CLUSTER_DOMAIN
+              value: cluster.local
           image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           name: libvirt
@@ -319,10 +323,6 @@ spec:
             - mountPath: /helpers
               name: helpers
               readOnly: true
-            - mountPath: /etc/iscsi
-              name: iscsi
-            - mountPath: /var/lib/iscsi
-              name: iscsi-nodes
             - mountPath: /var/lib/libvirt
               mountPropagation: Bidirectional
               name: libvirt
@@ -391,6 +391,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
+            - name: OS_CACHE__MEMCACHE_SERVERS
+              value: cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
             - name: OS_DEFAULT__HOST
               valueFrom:
                 fieldRef:
@@ -405,6 +407,8 @@ spec:
                   fieldPath: metadata.namespace
             - name: PATH
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
+            - name: CLUSTER_DOMAIN
+              value: cluster.local
           image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           name: node-identity
@@ -435,10 +439,6 @@ spec:
             - mountPath: /helpers
               name: helpers
               readOnly: true
-            - mountPath: /etc/iscsi
-              name: iscsi
-            - mountPath: /var/lib/iscsi
-              name: iscsi-nodes
             - mountPath: /var/lib/libvirt
               mountPropagation: Bidirectional
               name: libvirt
@@ -462,12 +462,15 @@ spec:
               readOnly: true
       nodeSelector:
         openstack-compute-node: enabled
+      priorityClassName: openstack-infrastructure
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch
         runAsGroup: 0
         runAsNonRoot: false
         runAsUser: 0
+        seLinuxOptions:
+          type: spc_t
         seccompProfile:
           type: Unconfined
       serviceAccountName: nova
@@ -509,14 +512,6 @@ spec:
               - configMap:
                   name: nova-scp-a14437cee013
         - hostPath:
-            path: /etc/iscsi
-            type: DirectoryOrCreate
-          name: iscsi
-        - hostPath:
-            path: /var/lib/iscsi
-            type: DirectoryOrCreate
-          name: iscsi-nodes
-        - hostPath:
             path: /var/lib/libvirt
             type: DirectoryOrCreate
           name: libvirt
@@ -540,7 +535,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-e9b49458e37a
+                  name: nova-compute-programs-fa168adcf8b5
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -755,14 +750,82 @@ spec:
             - mountPath: /run/udev
               name: udev
               readOnly: true
+        - command:
+            - /bin/sh
+            - /programs/libvirt-state.sh
+            - /node-etc
+            - /var/lib/libvirt/etc
+          env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            - name: NODE_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.hostIP
+          image: docker.io/openstackhelm/libvirt:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: copy-state
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            privileged: true
+            readOnlyRootFilesystem: false
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /node-certificates
+              name: certificates
+              readOnly: true
+            - mountPath: /dev
+              name: devices
+            - mountPath: /sys/fs/cgroup
+              name: groups
+            - mountPath: /var/lib/libvirt
+              mountPropagation: Bidirectional
+              name: libvirt
+            - mountPath: /run/libvirt
+              name: libvirt-run
+            - mountPath: /var/log/libvirt
+              name: logs
+            - mountPath: /lib/modules
+              name: modules
+              readOnly: true
+            - mountPath: /node-etc
+              name: node-etc
+              readOnly: true
+            - mountPath: /run/openvswitch
+              name: openvswitch
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /etc/libvirt/secrets
+              name: secrets
+            - mountPath: /etc/libvirt/qemu
+              name: servers
+            - mountPath: /var/lib/nova
+              mountPropagation: Bidirectional
+              name: state
+            - mountPath: /run/udev
+              name: udev
+              readOnly: true
       nodeSelector:
         openstack-compute-node: enabled
+      priorityClassName: openstack-infrastructure
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch
         runAsGroup: 0
         runAsNonRoot: false
         runAsUser: 0
+        seLinuxOptions:
+          type: spc_t
         seccompProfile:
           type: Unconfined
       serviceAccountName: nova
@@ -806,13 +869,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-libvirt-sh-a8f0a97318de
+                  name: nova-libvirt-programs-feae563cac23
         - hostPath:
-            path: /etc/libvirt/secrets
+            path: /var/lib/libvirt/etc/secrets
             type: DirectoryOrCreate
           name: secrets
         - hostPath:
-            path: /etc/libvirt/qemu
+            path: /var/lib/libvirt/etc/qemu
             type: DirectoryOrCreate
           name: servers
         - hostPath:
@@ -823,6 +886,10 @@ spec:
             path: /run/udev
             type: DirectoryOrCreate
           name: udev
+        - hostPath:
+            path: /etc
+            type: DirectoryOrCreate
+          name: node-etc
   updateStrategy:
     type: OnDelete
 ---
@@ -869,7 +936,9 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18774
-            - --module=nova.api.openstack.compute.wsgi:init_application()
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=nova.api.openstack.compute.wsgi:init_application
             - --processes=2
             - --threads=1
             - --master
@@ -878,7 +947,7 @@ spec:
             - --enable-threads
             - --thunder-lock
             - --buffer-size=65535
-            - --http-chunked-input
+            - --chunked-input-limit=16777216
             - "--add-header=Connection: close"
             - --hook-master-start=unix_signal:15 gracefully_kill_them_all
             - --worker-reload-mercy=50
@@ -1101,7 +1170,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-cfb16f1e503a
+                  name: nova-api-programs-0167dadf2b4a
         - emptyDir: {}
           name: state
 ---
@@ -1149,7 +1218,9 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18775
-            - --module=nova.api.metadata.wsgi:init_application()
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=nova.api.metadata.wsgi:init_application
             - --processes=2
             - --threads=1
             - --master
@@ -1158,7 +1229,7 @@ spec:
             - --enable-threads
             - --thunder-lock
             - --buffer-size=65535
-            - --http-chunked-input
+            - --chunked-input-limit=16777216
             - "--add-header=Connection: close"
             - --hook-master-start=unix_signal:15 gracefully_kill_them_all
             - --worker-reload-mercy=50
@@ -1386,7 +1457,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-cfb16f1e503a
+                  name: nova-api-programs-0167dadf2b4a
         - emptyDir: {}
           name: state
 ---
@@ -2264,6 +2335,107 @@ spec:
                 - mountPath: /var/lib/nova
                   name: state
           enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database-proxy.openstack.svc:3306
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-database
+                - name: OS_API_DATABASE__CONNECTION
+                  value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_PLACEMENT__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_NEUTRON__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_CINDER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+              image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/nova
+                  name: config
+                  readOnly: true
+                - mountPath: /var/lib/nova
+                  name: state
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -2414,6 +2586,102 @@ spec:
                 - mountPath: /var/lib/nova
                   name: state
           enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - keystone-api.openstack.svc:5000
+                - nova-api.openstack.svc:8774
+              env:
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_PLACEMENT__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_NEUTRON__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_CINDER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: nova-keystone
+              image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/nova
+                  name: config
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/nova
+                  name: state
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -2453,7 +2721,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-40cb9f5397bf
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-2af86547ba21
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2465,7 +2733,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-db-sync-40cb9f5397bf
+  name: nova-api-db-sync-2af86547ba21
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2571,6 +2839,107 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -2602,7 +2971,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-fc42ee249aa1
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-b59e41683e63
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2614,7 +2983,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-cells-fc42ee249aa1
+  name: nova-cells-b59e41683e63
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2723,6 +3092,110 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -2759,7 +3232,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-b70700e69eb0
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-712b27c3599b
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2771,7 +3244,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-db-sync-b70700e69eb0
+  name: nova-db-sync-712b27c3599b
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2877,6 +3350,107 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -2908,7 +3482,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-671bd436edb8
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-e29bdebff03f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2920,7 +3494,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-discover-hosts-671bd436edb8
+  name: nova-discover-hosts-e29bdebff03f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3027,6 +3601,107 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -3058,7 +3733,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-4a0666271592
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-64918babdb59
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3070,7 +3745,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-flavors-4a0666271592
+  name: nova-flavors-64918babdb59
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3170,6 +3845,102 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+            - nova-api.openstack.svc:8774
+          env:
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -3206,7 +3977,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-node-certificates-4c49edc9bb6c
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-node-certificates-4d14151da422
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3218,7 +3989,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-node-certificates-4c49edc9bb6c
+  name: nova-node-certificates-4d14151da422
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3245,6 +4016,9 @@ spec:
             - nova-node-certificates
             - libvirt
             - qemu
+          env:
+            - name: CLUSTER_DOMAIN
+              value: cluster.local
           image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           name: node-certificates
@@ -3305,11 +4079,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-node-certificates-programs-da07693d7b6a
+                  name: nova-node-certificates-programs-ddb8feaa4a31
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-ff39d5fe0bce
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-5141969cf8f8
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3321,7 +4095,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-online-migrations-ff39d5fe0bce
+  name: nova-online-migrations-5141969cf8f8
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3427,6 +4201,107 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -3458,7 +4333,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-7e4dba5cf896
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-22c222f5fc9e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3470,7 +4345,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-7e4dba5cf896
+  name: nova-register-22c222f5fc9e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3533,6 +4408,66 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: NOVA_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -3562,7 +4497,7 @@ spec:
               - configMap:
                   name: nova-register-programs-4cf5527ff2ad
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-cfb16f1e503a
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-0167dadf2b4a
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -3577,11 +4512,12 @@ data:
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
-    # it speaks none.
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
 
     global
       nbthread 1
-      maxconn 500
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -3596,10 +4532,12 @@ data:
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
       timeout http-request 60s
       timeout connect 5s
-      # Who waits for longer is told to come back. The rest of half a minute is for the answer.
-      timeout queue 25s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 120s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -3609,7 +4547,95 @@ data:
       bind :"${PORT}" "${TLS[*]}"
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
+    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+    """
+
+    import importlib
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -3619,7 +4645,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-cfb16f1e503a
+  name: nova-api-programs-0167dadf2b4a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a
@@ -3685,7 +4711,7 @@ metadata:
   name: nova-cells-py-3bd87469865a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-e9b49458e37a
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-fa168adcf8b5
 apiVersion: v1
 data:
   connected.py: |
@@ -3763,20 +4789,36 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  node-address.sh: |
+    #!/bin/sh
+    # Prints the node's own address in a network. The pod must use the host network.
+    #
+    #   node-address.sh CIDR SETTING      SETTING is named in the error
+    set -eu
+    address=$(ip -oneline -4 address show to "$1" | sed -n '1s|.* inet \([0-9.]*\).*|\1|p')
+    if [ -z "$address" ]; then
+      echo "this node has no address in $1: configure one on the node, or correct $2" | tee /dev/termination-log >&2
+      exit 1
+    fi
+    echo "$address"
   nova-compute.sh: |
     #!/bin/sh
     # Runs nova-compute with options that depend on the node. Configuration files come after this one, and win.
     #
-    # Usage: nova-compute.sh NOVA_COMPUTE ARGUMENT...      NAMESPACE and OS_DEFAULT__MY_IP are set
+    # Usage: nova-compute.sh NOVA_COMPUTE ARGUMENT...      NAMESPACE and OS_DEFAULT__MY_IP are set;
+    # CLUSTER_DOMAIN and MIGRATION_NETWORK, a CIDR, may be
     set -eu
     # KVM where the processors virtualise; they are emulated elsewhere.
     type=qemu
     if [ -c /dev/kvm ] && grep -qwE 'vmx|svm' /proc/cpuinfo; then type=kvm; fi
+    address=$OS_DEFAULT__MY_IP
+    [ -z "${MIGRATION_NETWORK:-}" ] ||
+      address=$(sh "${0%/*}/node-address.sh" "$MIGRATION_NETWORK" genestack:nova.migrationNetwork)
     # Other nodes reach it by its name as a pod, which is in its certificate.
     cat >/tmp/node.conf <<CONF
     [libvirt]
     virt_type = $type
-    live_migration_inbound_addr = $(echo "$OS_DEFAULT__MY_IP" | tr .: --).$NAMESPACE.pod.cluster.local
+    live_migration_inbound_addr = $(echo "$address" | tr .: --).$NAMESPACE.pod.${CLUSTER_DOMAIN:-cluster.local}
     CONF
     program=$1
     shift
@@ -3956,7 +4998,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-e9b49458e37a
+  name: nova-compute-programs-fa168adcf8b5
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-fc40f7eee88c
@@ -4337,9 +5379,26 @@ metadata:
   name: nova-iscsiadm-ee9c045f4a96
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-sh-a8f0a97318de
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-feae563cac23
 apiVersion: v1
 data:
+  libvirt-state.sh: |
+    #!/bin/sh
+    # Copies instance definitions and volume keys from the node's /etc/libvirt, where earlier versions kept them, to
+    # /var/lib/libvirt/etc. /etc is read-only on Talos and its like.
+    #
+    #   libvirt-state.sh NODE_ETC TARGET
+    set -eu
+    done=$2/.copied
+    [ ! -e "$done" ] || exit 0
+    for folder in qemu secrets; do
+      mkdir -p "$2/$folder"
+      [ ! -d "$1/libvirt/$folder" ] || cp -a "$1/libvirt/$folder/." "$2/$folder/"
+    done
+    chmod 0700 "$2/secrets"
+    # The marker must not reach the disk before the files do.
+    sync --file-system "$2"
+    touch "$done"
   libvirt.sh: |
     #!/bin/sh
     # Runs libvirtd, alone on its node, on a socket that nova-compute shares. Running servers do not end with it.
@@ -4384,6 +5443,8 @@ data:
     # Nodes hand servers over to each other. Their libvirtds know each other by one certificate; QEMU, whose servers may be anyone's,
     # has another one, in a folder of the node's: servers outlive the files of the pod that started them.
     trust_nodes() {
+      [ -z "${MIGRATION_NETWORK:-}" ] ||
+        NODE_IP=$(sh "${0%/*}/node-address.sh" "$MIGRATION_NETWORK" genestack:nova.migrationNetwork)
       mkdir -p /etc/pki/CA /etc/pki/libvirt/private /var/lib/libvirt/migration
       install -m 0444 /node-certificates/libvirt-ca.crt /etc/pki/CA/cacert.pem
       install -m 0444 /node-certificates/qemu-ca.crt /var/lib/libvirt/migration/ca-cert.pem
@@ -4485,6 +5546,18 @@ data:
     }
 
     "$@"
+  node-address.sh: |
+    #!/bin/sh
+    # Prints the node's own address in a network. The pod must use the host network.
+    #
+    #   node-address.sh CIDR SETTING      SETTING is named in the error
+    set -eu
+    address=$(ip -oneline -4 address show to "$1" | sed -n '1s|.* inet \([0-9.]*\).*|\1|p')
+    if [ -z "$address" ]; then
+      echo "this node has no address in $1: configure one on the node, or correct $2" | tee /dev/termination-log >&2
+      exit 1
+    fi
+    echo "$address"
 immutable: true
 kind: ConfigMap
 metadata:
@@ -4494,7 +5567,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-libvirt-sh-a8f0a97318de
+  name: nova-libvirt-programs-feae563cac23
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2
@@ -4528,19 +5601,21 @@ metadata:
   name: nova-mount-cbe540bb3ab2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-node-certificates-programs-da07693d7b6a
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-node-certificates-programs-ddb8feaa4a31
 apiVersion: v1
 data:
   certificates.py: |
-    """Fills a Secret with certificates for pods that know each other by their names in the DNS: a-b-c-d.NAMESPACE.pod.cluster.local.
+    """Fills a Secret with certificates for pods that know each other by their names in the DNS: a-b-c-d.NAMESPACE.pod.CLUSTER_DOMAIN.
 
     For each NAME it makes NAME.key, NAME.crt, which is that of every pod of the namespace, and NAME-ca.crt, the certificate of the
-    authority that has signed it. Nobody keeps that one's key. What is there already is not made anew.
+    authority that has signed it. Nobody keeps that one's key. Existing ones are kept unless they are for another domain.
 
     Usage: certificates.py SECRET NAME...
     """
 
+    import os
     import pathlib
+    import ssl
     import subprocess
     import sys
     import tempfile
@@ -4556,14 +5631,14 @@ data:
     basicConstraints = critical, CA:TRUE
     [pod]
     basicConstraints = critical, CA:FALSE
-    subjectAltName = DNS:*.{namespace}.pod.cluster.local
+    subjectAltName = DNS:{pods}
     """
 
 
-    def make(name: str, namespace: str) -> dict[str, bytes]:
+    def make(name: str, pods: str) -> dict[str, bytes]:
         with tempfile.TemporaryDirectory() as folder:
             files = pathlib.Path(folder)
-            (files / "request").write_text(REQUEST.format(namespace=namespace))
+            (files / "request").write_text(REQUEST.format(pods=pods))
 
             def certify(what: str, *signed: str) -> None:
                 command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 36500 -config request"
@@ -4579,12 +5654,18 @@ data:
             }
 
 
+    def for_other_domain(certificate: bytes, pods: str) -> bool:
+        """True only of a certificate that this script made; one that an operator put there is kept."""
+        der = ssl.PEM_cert_to_DER_cert(certificate.decode()) if certificate.startswith(b"-----BEGIN CERT") else b""
+        return b" authority" in der and b".pod." in der and pods.encode() not in der
+
+
     def main(secret: str, *names: str) -> None:
         found, data = keys.read(secret)
-        missing = [name for name in names if f"{name}.key" not in data]
-        namespace = kubernetes_api.read("namespace")
+        pods = f"*.{kubernetes_api.read('namespace')}.pod.{os.environ.get('CLUSTER_DOMAIN', 'cluster.local')}"
+        missing = [name for name in names if f"{name}.key" not in data or for_other_domain(data[f"{name}.crt"], pods)]
         for name in missing:
-            data |= make(name, namespace)
+            data |= make(name, pods)
         if missing:
             keys.call(secret, keys.patch_of(found, data))
         print(f"{secret}: made {', '.join(missing) or 'nothing, all is there'}")
@@ -4700,10 +5781,15 @@ data:
     import os
     import pathlib
     import ssl
+    import time
     import typing
+    import urllib.error
     import urllib.request
 
     ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
 
 
     def read(name: str) -> str:
@@ -4723,8 +5809,25 @@ data:
             headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
-        with urllib.request.urlopen(request, context=context, timeout=30) as response:
-            return json.load(response)
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -4734,7 +5837,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-node-certificates-programs-da07693d7b6a
+  name: nova-node-certificates-programs-ddb8feaa4a31
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-4cf5527ff2ad
@@ -5514,6 +6617,27 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
+        - port: 8774
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 8775
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 6080
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
         - port: 9292
           protocol: TCP
       to:
@@ -5552,9 +6676,6 @@ spec:
         - endPort: 6399
           port: 5900
           protocol: TCP
-  ingress:
-    - ports:
-        - port: api
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: nova
@@ -5562,6 +6683,56 @@ spec:
   policyTypes:
     - Ingress
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 8774
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-metadata
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: metadata
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-metadata
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 8775
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: metadata
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-node-certificates-kubernetes
 apiVersion: networking.k8s.io/v1
@@ -5589,6 +6760,31 @@ spec:
       app.kubernetes.io/name: nova
   policyTypes:
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-novncproxy
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: novncproxy
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-novncproxy
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 6080
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: novncproxy
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:policy/v1:PodDisruptionBudget nova-chart/PodDisruptionBudget/openstack/nova-api
 apiVersion: policy/v1

@@ -110,6 +110,49 @@ spec:
       initContainers:
         - command:
             - sh
+            - /programs/own-openvswitch.sh
+          env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            - name: NODE_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.hostIP
+            - name: OVN_SB_DB
+              value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
+          image: quay.io/airshipit/ovn:ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: assert-owner
+          resources:
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/ovn-tls
+              name: identity
+              readOnly: true
+            - mountPath: /run/openvswitch
+              name: openvswitch
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /run/ovn
+              name: run
+        - command:
+            - sh
             - /programs/ovn-addresses.sh
             - sh
             - /programs/ovn-chassis.sh
@@ -165,6 +208,8 @@ spec:
         runAsGroup: 0
         runAsNonRoot: false
         runAsUser: 0
+        seLinuxOptions:
+          type: spc_t
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: ovn
@@ -184,13 +229,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-controller-programs-2500cd21c009
+                  name: ovn-controller-programs-a52093f87106
         - emptyDir: {}
           name: run
   updateStrategy:
     rollingUpdate:
       maxSurge: 0
-      maxUnavailable: 1
+      maxUnavailable: 10%
     type: RollingUpdate
 ---
 # kubernetes:apps/v1:DaemonSet ovn-chart/DaemonSet/openstack/ovn-ovsdb
@@ -294,6 +339,8 @@ spec:
         runAsGroup: 0
         runAsNonRoot: false
         runAsUser: 0
+        seLinuxOptions:
+          type: spc_t
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: ovn
@@ -420,6 +467,37 @@ spec:
       initContainers:
         - command:
             - sh
+            - /programs/own-openvswitch.sh
+          image: quay.io/airshipit/openvswitch:latest-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: assert-owner
+          resources:
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              add:
+                - NET_ADMIN
+                - NET_BROADCAST
+                - NET_RAW
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /run/openvswitch
+              name: openvswitch
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+        - command:
+            - sh
             - /programs/openvswitch-datapath.sh
             - system
           image: quay.io/airshipit/openvswitch:latest-ubuntu_noble
@@ -459,6 +537,8 @@ spec:
         runAsGroup: 0
         runAsNonRoot: false
         runAsUser: 0
+        seLinuxOptions:
+          type: spc_t
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: ovn
@@ -474,7 +554,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-openvswitch-datapath-sh-c6ba67b76dfd
+                  name: ovn-vswitchd-programs-d6f048f05561
   updateStrategy:
     type: OnDelete
 ---
@@ -977,7 +1057,7 @@ spec:
           requests:
             storage: 10Gi
 ---
-# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-identity-0d840591713f
+# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-identity-433308ff0b4f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -989,7 +1069,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-identity-0d840591713f
+  name: ovn-identity-433308ff0b4f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1068,9 +1148,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-identity-programs-a96bb037a528
+                  name: ovn-identity-programs-56357d3494f0
 ---
-# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-schema-5b0116771649
+# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-schema-9b39a68f132c
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1082,7 +1162,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-schema-5b0116771649
+  name: ovn-schema-9b39a68f132c
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1139,6 +1219,62 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - ovn-nb-0.openstack.svc:6641,ovn-nb-1.openstack.svc:6641,ovn-nb-2.openstack.svc:6641
+            - ovn-sb-0.openstack.svc:6642,ovn-sb-1.openstack.svc:6642,ovn-sb-2.openstack.svc:6642
+          env:
+            - name: OVN_NB_DB
+              value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
+            - name: OVN_SB_DB
+              value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
+          image: quay.io/airshipit/ovn:ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/ovn-tls
+              name: identity
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
       priorityClassName: openstack-infrastructure
       restartPolicy: Never
       securityContext:
@@ -1223,9 +1359,21 @@ metadata:
   name: ovn-addresses-sh-0a4549ed36de
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-2500cd21c009
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-a52093f87106
 apiVersion: v1
 data:
+  node-address.sh: |
+    #!/bin/sh
+    # Prints the node's own address in a network. The pod must use the host network.
+    #
+    #   node-address.sh CIDR SETTING      SETTING is named in the error
+    set -eu
+    address=$(ip -oneline -4 address show to "$1" | sed -n '1s|.* inet \([0-9.]*\).*|\1|p')
+    if [ -z "$address" ]; then
+      echo "this node has no address in $1: configure one on the node, or correct $2" | tee /dev/termination-log >&2
+      exit 1
+    fi
+    echo "$address"
   ovn-addresses.sh: |
     #!/bin/sh
     # Runs a program that speaks to OVN's databases:
@@ -1268,6 +1416,7 @@ data:
     #   ovn-chassis.sh DATAPATH TUNNEL ROLE [NETWORK:BRIDGE:INTERFACE...]
     #
     # DATAPATH is system or netdev, ROLE gateway or host; INTERFACE may be empty. NODE_NAME, NODE_IP and OVN_SB_DB are set.
+    # TUNNEL_NETWORK, a CIDR, selects another tunnel endpoint than NODE_IP; its interface must have an MTU of TUNNEL_MTU.
     set -eu
     datapath=$1 tunnel=$2 role=$3
     shift 3
@@ -1282,13 +1431,28 @@ data:
     identify() { vsctl set Open_vSwitch . "external-ids:$1=\"$2\""; }
     forget() { vsctl remove Open_vSwitch . external-ids "$1"; }
 
+    endpoint=$NODE_IP
+    [ -z "${TUNNEL_NETWORK:-}" ] ||
+      endpoint=$(sh "${0%/*}/node-address.sh" "$TUNNEL_NETWORK" genestack:neutron.tunnelNetwork)
+
+    # With a smaller MTU, small packets would pass and large ones vanish.
+    if [ -n "${TUNNEL_MTU:-}" ]; then
+      device=$(ip -oneline address show to "$endpoint" | sed -n '1s/^[0-9]*: *\([^ ]*\).*/\1/p')
+      mtu=$(ip -oneline link show dev "$device" | sed 's/.* mtu \([0-9]*\).*/\1/')
+      if [ "$mtu" -lt "$TUNNEL_MTU" ]; then
+        echo "$device, this node's tunnel endpoint, has an MTU of $mtu: raise it to $TUNNEL_MTU, or lower genestack:neutron.mtu" |
+          tee /dev/termination-log >&2
+        exit 1
+      fi
+    fi
+
     # The name by which Nova and Neutron know the node.
     identify system-id "$NODE_NAME"
     identify hostname "$NODE_NAME"
     identify ovn-remote "$OVN_SB_DB"
     identify ovn-remote-probe-interval 60000
     identify ovn-encap-type "$tunnel"
-    identify ovn-encap-ip "$NODE_IP"
+    identify ovn-encap-ip "$endpoint"
     identify ovn-bridge-datapath-type "$datapath"
     # While OVN is updated, flows of a northd that is newer than this controller wait until it is as new, and the node goes on with
     # those that it has. One that has none takes them all: where its image is not quite northd's, it would wait for ever.
@@ -1319,6 +1483,36 @@ data:
       forget ovn-chassis-mac-mappings
     fi
     if [ "$role" = gateway ]; then identify ovn-cms-options enable-chassis-as-gw; else forget ovn-cms-options; fi
+  own-openvswitch.sh: |
+    #!/bin/sh
+    # Waits until the node's Open vSwitch is this cloud's own, and fails if it is not:
+    #
+    #   own-openvswitch.sh [SECONDS]
+    #
+    # Kube-OVN, OVN-Kubernetes and distributions use the same folder and the same keys in the database, so writing to theirs
+    # can take the node's network down. Only our ovsdb-server has the control socket db.ctl; theirs is named after its PID.
+    set -eu
+    folder=/run/openvswitch
+    left=${1:-120}
+
+    refuse() {
+      echo "$*" | tee /dev/termination-log >&2
+      exit 1
+    }
+
+    answers() { ovs-appctl --timeout=5 --target="$1" version >/dev/null 2>&1; }
+
+    while :; do
+      for socket in "$folder"/ovsdb-server.*.ctl; do
+        ! answers "$socket" ||
+          refuse "another Open vSwitch runs on this node ($socket), and is left untouched." \
+            "Stop it if it is the distribution's, or remove the node's compute and network labels"
+      done
+      ! answers "$folder/db.ctl" || exit 0
+      [ "$left" -gt 0 ] || refuse "this cloud's Open vSwitch does not run on this node: see the log of its pod ovn-ovsdb"
+      left=$((left - 1))
+      sleep 1
+    done
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1328,7 +1522,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-controller-programs-2500cd21c009
+  name: ovn-controller-programs-a52093f87106
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-9c92bcacbb98
@@ -1450,7 +1644,7 @@ metadata:
   name: ovn-database-sh-9c92bcacbb98
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-identity-programs-a96bb037a528
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-identity-programs-56357d3494f0
 apiVersion: v1
 data:
   keys.py: |
@@ -1561,10 +1755,15 @@ data:
     import os
     import pathlib
     import ssl
+    import time
     import typing
+    import urllib.error
     import urllib.request
 
     ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
 
 
     def read(name: str) -> str:
@@ -1584,8 +1783,25 @@ data:
             headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
-        with urllib.request.urlopen(request, context=context, timeout=30) as response:
-            return json.load(response)
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1595,7 +1811,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-identity-programs-a96bb037a528
+  name: ovn-identity-programs-56357d3494f0
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-openvswitch-database-sh-23c51a1482d7
@@ -1632,50 +1848,6 @@ metadata:
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
   name: ovn-openvswitch-database-sh-23c51a1482d7
-  namespace: openstack
----
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-openvswitch-datapath-sh-c6ba67b76dfd
-apiVersion: v1
-data:
-  openvswitch-datapath.sh: |
-    #!/bin/sh
-    # Refuses a node that cannot carry the datapath, with the reason, before ovs-vswitchd would run without one:
-    #
-    #   openvswitch-datapath.sh system|userspace
-    set -eu
-
-    refuse() {
-      echo "$*" | tee /dev/termination-log >&2
-      exit 1
-    }
-
-    case $1 in
-      system)
-        # Who asks for the datapath makes the kernel load the module, where there is one.
-        ovs-dpctl dump-dps >/dev/null 2>&1 && exit 0
-        refuse "the kernel of this node ($(uname -r)) has no module openvswitch, which datapath system needs." \
-          "Install the kernel's modules and run \`modprobe openvswitch\`; or set datapath: userspace under genestack:neutron," \
-          "for one node; or keep this node out of the nodes there"
-        ;;
-      userspace)
-        [ -c /dev/net/tun ] ||
-          refuse "this node has no /dev/net/tun, which datapath userspace needs: run \`modprobe tun\` on it"
-        # virtio leaves the checksums of what servers send to the node: without it they go out as they are, and nobody takes them.
-        # ovs-vswitchd reads it once, when it starts.
-        ovs-vsctl --no-wait --timeout=60 --retry --db=unix:/run/openvswitch/db.sock \
-          set Open_vSwitch . other_config:userspace-tso-enable=true
-        ;;
-    esac
-immutable: true
-kind: ConfigMap
-metadata:
-  labels:
-    app.kubernetes.io/component: configuration
-    app.kubernetes.io/instance: ovn
-    app.kubernetes.io/managed-by: pulumi
-    app.kubernetes.io/name: ovn
-    app.kubernetes.io/part-of: genestack
-  name: ovn-openvswitch-datapath-sh-c6ba67b76dfd
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-schema-programs-a81c70b0d6fc
@@ -1737,6 +1909,80 @@ metadata:
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
   name: ovn-schema-programs-a81c70b0d6fc
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-vswitchd-programs-d6f048f05561
+apiVersion: v1
+data:
+  openvswitch-datapath.sh: |
+    #!/bin/sh
+    # Refuses a node that cannot carry the datapath, with the reason, before ovs-vswitchd would run without one:
+    #
+    #   openvswitch-datapath.sh system|userspace
+    set -eu
+
+    refuse() {
+      echo "$*" | tee /dev/termination-log >&2
+      exit 1
+    }
+
+    case $1 in
+      system)
+        # Who asks for the datapath makes the kernel load the module, where there is one.
+        ovs-dpctl dump-dps >/dev/null 2>&1 && exit 0
+        refuse "the kernel of this node ($(uname -r)) has no module openvswitch, which datapath system needs." \
+          "Install the kernel's modules and run \`modprobe openvswitch\`; or set datapath: userspace under genestack:neutron," \
+          "for one node; or keep this node out of the nodes there"
+        ;;
+      userspace)
+        [ -c /dev/net/tun ] ||
+          refuse "this node has no /dev/net/tun, which datapath userspace needs: run \`modprobe tun\` on it"
+        # virtio leaves the checksums of what servers send to the node: without it they go out as they are, and nobody takes them.
+        # ovs-vswitchd reads it once, when it starts.
+        ovs-vsctl --no-wait --timeout=60 --retry --db=unix:/run/openvswitch/db.sock \
+          set Open_vSwitch . other_config:userspace-tso-enable=true
+        ;;
+    esac
+  own-openvswitch.sh: |
+    #!/bin/sh
+    # Waits until the node's Open vSwitch is this cloud's own, and fails if it is not:
+    #
+    #   own-openvswitch.sh [SECONDS]
+    #
+    # Kube-OVN, OVN-Kubernetes and distributions use the same folder and the same keys in the database, so writing to theirs
+    # can take the node's network down. Only our ovsdb-server has the control socket db.ctl; theirs is named after its PID.
+    set -eu
+    folder=/run/openvswitch
+    left=${1:-120}
+
+    refuse() {
+      echo "$*" | tee /dev/termination-log >&2
+      exit 1
+    }
+
+    answers() { ovs-appctl --timeout=5 --target="$1" version >/dev/null 2>&1; }
+
+    while :; do
+      for socket in "$folder"/ovsdb-server.*.ctl; do
+        ! answers "$socket" ||
+          refuse "another Open vSwitch runs on this node ($socket), and is left untouched." \
+            "Stop it if it is the distribution's, or remove the node's compute and network labels"
+      done
+      ! answers "$folder/db.ctl" || exit 0
+      [ "$left" -gt 0 ] || refuse "this cloud's Open vSwitch does not run on this node: see the log of its pod ovn-ovsdb"
+      left=$((left - 1))
+      sleep 1
+    done
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: ovn
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: ovn
+    app.kubernetes.io/part-of: genestack
+  name: ovn-vswitchd-programs-d6f048f05561
   namespace: openstack
 ---
 # kubernetes:core/v1:Service ovn-chart/Service/openstack/ovn-nb
@@ -2028,9 +2274,6 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: openstack
-  ingress:
-    - ports:
-        - port: api
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: ovn
@@ -2091,7 +2334,8 @@ spec:
             matchLabels:
               app.kubernetes.io/name: octavia
       ports:
-        - port: server
+        - port: 6641
+          protocol: TCP
     - from:
         - podSelector:
             matchLabels:
@@ -2123,6 +2367,9 @@ metadata:
   namespace: openstack
 spec:
   ingress:
+    - ports:
+        - port: 6642
+          protocol: TCP
     - from:
         - podSelector:
             matchLabels:

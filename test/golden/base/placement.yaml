@@ -40,7 +40,9 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18778
-            - --module=placement.wsgi:init_application()
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=placement.wsgi:init_application
             - --processes=2
             - --threads=1
             - --master
@@ -49,7 +51,7 @@ spec:
             - --enable-threads
             - --thunder-lock
             - --buffer-size=65535
-            - --http-chunked-input
+            - --chunked-input-limit=16777216
             - "--add-header=Connection: close"
             - --hook-master-start=unix_signal:15 gracefully_kill_them_all
             - --worker-reload-mercy=50
@@ -232,7 +234,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: placement-api-programs-cfb16f1e503a
+                  name: placement-api-programs-0167dadf2b4a
         - emptyDir: {}
           name: state
 ---
@@ -276,7 +278,7 @@ spec:
     kind: Deployment
     name: placement-api
 ---
-# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-db-sync-898e0fc17eeb
+# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-db-sync-a7b20af6be8c
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -288,7 +290,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-db-sync-898e0fc17eeb
+  name: placement-db-sync-a7b20af6be8c
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -359,6 +361,73 @@ spec:
             - mountPath: /var/lib/placement
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: placement-database
+            - name: OS_PLACEMENT_DATABASE__CONNECTION
+              value: mysql+pymysql://placement:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/placement?charset=utf8mb4
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: placement-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: placement-keystone
+          image: quay.io/airshipit/placement:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/placement
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/placement
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -390,7 +459,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-register-8fa8bd8c0b09
+# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-register-b8c5aea34562
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -402,7 +471,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-register-8fa8bd8c0b09
+  name: placement-register-b8c5aea34562
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -465,6 +534,66 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: PLACEMENT_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: placement-keystone
+          image: quay.io/airshipit/placement:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -494,7 +623,7 @@ spec:
               - configMap:
                   name: placement-register-programs-e2e3c3550745
 ---
-# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-cfb16f1e503a
+# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-0167dadf2b4a
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -509,11 +638,12 @@ data:
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
-    # it speaks none.
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
 
     global
       nbthread 1
-      maxconn 500
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -528,10 +658,12 @@ data:
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
       timeout http-request 60s
       timeout connect 5s
-      # Who waits for longer is told to come back. The rest of half a minute is for the answer.
-      timeout queue 25s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 120s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -541,7 +673,95 @@ data:
       bind :"${PORT}" "${TLS[*]}"
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
+    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+    """
+
+    import importlib
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -551,7 +771,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-api-programs-cfb16f1e503a
+  name: placement-api-programs-0167dadf2b4a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-conf-f1d118768745
@@ -952,9 +1172,13 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: openstack
-  ingress:
     - ports:
-        - port: api
+        - port: 8778
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: placement
@@ -962,6 +1186,31 @@ spec:
   policyTypes:
     - Ingress
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy placement-chart/NetworkPolicy/openstack/placement-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: placement
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: placement
+    app.kubernetes.io/part-of: genestack
+  name: placement-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 8778
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: placement
+      app.kubernetes.io/name: placement
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:policy/v1:PodDisruptionBudget placement-chart/PodDisruptionBudget/openstack/placement-api
 apiVersion: policy/v1

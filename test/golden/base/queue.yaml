@@ -35,6 +35,9 @@ spec:
               kubernetes.io/metadata.name: monitoring
       ports:
         - port: 15692
+    - ports:
+        - port: 5672
+        - port: 5671
   podSelector:
     matchLabels:
       app.kubernetes.io/component: rabbitmq

@@ -176,6 +176,80 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: skyline-database
+            - name: OS_DEFAULT__DATABASE_URL
+              value: mysql://skyline:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/skyline?charset=utf8mb4
+            - name: OS_DEFAULT__SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: skyline-secret-key
+            - name: OS_OPENSTACK__SYSTEM_USER_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: skyline-keystone
+            - name: DATABASE_CONNECTIONS
+              value: "2"
+          image: ghcr.io/rackerlabs/genestack-images/skyline:2024.2-latest
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /run/skyline
+              name: complete
+            - mountPath: /etc/skyline
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/skyline
+              name: state
       securityContext:
         fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
@@ -234,7 +308,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-api-programs-928ffbd90596
+                  name: skyline-api-programs-9d505bc1cb56
         - emptyDir: {}
           name: state
 ---
@@ -379,7 +453,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-nginx-conf-10c8e1342707
+                  name: skyline-nginx-conf-2b41c422ceba
         - emptyDir: {}
           name: state
 ---
@@ -463,7 +537,7 @@ spec:
     kind: Deployment
     name: skyline-console
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-a16bb0585395
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-a41c784f05a8
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -475,7 +549,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-db-sync-a16bb0585395
+  name: skyline-db-sync-a41c784f05a8
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -553,6 +627,80 @@ spec:
             - mountPath: /var/lib/skyline
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: skyline-database
+            - name: OS_DEFAULT__DATABASE_URL
+              value: mysql://skyline:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/skyline?charset=utf8mb4
+            - name: OS_DEFAULT__SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: skyline-secret-key
+            - name: OS_OPENSTACK__SYSTEM_USER_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: skyline-keystone
+            - name: DATABASE_CONNECTIONS
+              value: "2"
+          image: ghcr.io/rackerlabs/genestack-images/skyline:2024.2-latest
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /run/skyline
+              name: complete
+            - mountPath: /etc/skyline
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/skyline
+              name: state
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -593,7 +741,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-ae1d8a47c1db
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-8b24dfb3c872
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -605,7 +753,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-register-ae1d8a47c1db
+  name: skyline-register-8b24dfb3c872
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -668,6 +816,66 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: SKYLINE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: skyline-keystone
+          image: ghcr.io/rackerlabs/genestack-images/skyline:2024.2-latest
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
       restartPolicy: Never
       securityContext:
         fsGroup: 42424
@@ -697,7 +905,7 @@ spec:
               - configMap:
                   name: skyline-register-programs-99b2a2751c0a
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-928ffbd90596
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-9d505bc1cb56
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -712,11 +920,12 @@ data:
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
-    # it speaks none.
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
 
     global
       nbthread 1
-      maxconn 500
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -731,10 +940,12 @@ data:
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
       timeout http-request 60s
       timeout connect 5s
-      # Who waits for longer is told to come back. The rest of half a minute is for the answer.
-      timeout queue 25s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 120s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -744,6 +955,18 @@ data:
       bind :"${PORT}" "${TLS[*]}"
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
   skyline.py: |
     """Completes Skyline's configuration, and says how its programs use the database.
@@ -824,10 +1047,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-api-programs-928ffbd90596
+  name: skyline-api-programs-9d505bc1cb56
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-nginx-conf-10c8e1342707
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-nginx-conf-2b41c422ceba
 apiVersion: v1
 data:
   nginx.conf: |
@@ -843,7 +1066,13 @@ data:
     http {
         include /etc/nginx/mime.types;
         default_type application/octet-stream;
-        access_log /dev/stdout;
+        map $http_x_forwarded_for $client {
+            "" $remote_addr;
+            default $http_x_forwarded_for;
+        }
+        log_format client '$client - $remote_user [$time_local] "$request" $status $body_bytes_sent '
+                          '"$http_referer" "$http_user_agent"';
+        access_log /dev/stdout client;
         server_tokens off;
         sendfile on;
         gzip_static on;
@@ -886,61 +1115,61 @@ data:
 
             location /api/openstack/skyline/ {
                 proxy_pass http://skyline-api.openstack.svc:9998/;
-                proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                proxy_set_header X-Forwarded-For $client;
                 proxy_set_header Host $http_host;
             }
 
             location /api/v1/ {
                 proxy_pass http://skyline-api.openstack.svc:9998/api/v1/;
-                proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                proxy_set_header X-Forwarded-For $client;
                 proxy_set_header Host $http_host;
             }
 
             location /api/openstack/regionone/keystone/ {
                 proxy_pass http://keystone-api.openstack.svc:5000/;
-                proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                proxy_set_header X-Forwarded-For $client;
                 proxy_redirect http://keystone-api.openstack.svc:5000/ /api/openstack/regionone/keystone/;
             }
 
             location /api/openstack/regionone/glance/ {
                 proxy_pass http://glance-api.openstack.svc:9292/;
-                proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                proxy_set_header X-Forwarded-For $client;
                 proxy_redirect http://glance-api.openstack.svc:9292/ /api/openstack/regionone/glance/;
             }
 
             location /api/openstack/regionone/placement/ {
                 proxy_pass http://placement-api.openstack.svc:8778/;
-                proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                proxy_set_header X-Forwarded-For $client;
                 proxy_redirect http://placement-api.openstack.svc:8778/ /api/openstack/regionone/placement/;
             }
 
             location /api/openstack/regionone/barbican/ {
                 proxy_pass http://barbican-api.openstack.svc:9311/;
-                proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                proxy_set_header X-Forwarded-For $client;
                 proxy_redirect http://barbican-api.openstack.svc:9311/ /api/openstack/regionone/barbican/;
             }
 
             location /api/openstack/regionone/cinder/ {
                 proxy_pass http://cinder-api.openstack.svc:8776/;
-                proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                proxy_set_header X-Forwarded-For $client;
                 proxy_redirect http://cinder-api.openstack.svc:8776/ /api/openstack/regionone/cinder/;
             }
 
             location /api/openstack/regionone/neutron/ {
                 proxy_pass http://neutron-api.openstack.svc:9696/;
-                proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                proxy_set_header X-Forwarded-For $client;
                 proxy_redirect http://neutron-api.openstack.svc:9696/ /api/openstack/regionone/neutron/;
             }
 
             location /api/openstack/regionone/nova/ {
                 proxy_pass http://nova-api.openstack.svc:8774/;
-                proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                proxy_set_header X-Forwarded-For $client;
                 proxy_redirect http://nova-api.openstack.svc:8774/ /api/openstack/regionone/nova/;
             }
 
             location /api/openstack/regionone/heat/ {
                 proxy_pass http://heat-api.openstack.svc:8004/;
-                proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                proxy_set_header X-Forwarded-For $client;
                 proxy_redirect http://heat-api.openstack.svc:8004/ /api/openstack/regionone/heat/;
             }
         }
@@ -954,7 +1183,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-nginx-conf-10c8e1342707
+  name: skyline-nginx-conf-2b41c422ceba
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-d8cd95b709be
@@ -1451,6 +1680,13 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
+        - port: 9999
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
         - port: 9998
           protocol: TCP
       to:
@@ -1513,9 +1749,6 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: openstack
-  ingress:
-    - ports:
-        - port: api
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: skyline
@@ -1523,6 +1756,56 @@ spec:
   policyTypes:
     - Ingress
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy skyline-chart/NetworkPolicy/openstack/skyline-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: skyline
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: skyline
+    app.kubernetes.io/part-of: genestack
+  name: skyline-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 9998
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: skyline
+      app.kubernetes.io/name: skyline
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy skyline-chart/NetworkPolicy/openstack/skyline-console
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: console
+    app.kubernetes.io/instance: skyline
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: skyline
+    app.kubernetes.io/part-of: genestack
+  name: skyline-console
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 9999
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: console
+      app.kubernetes.io/instance: skyline
+      app.kubernetes.io/name: skyline
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:policy/v1:PodDisruptionBudget skyline-chart/PodDisruptionBudget/openstack/skyline-api
 apiVersion: policy/v1
