@@ -20,7 +20,7 @@ import { cloudSettings } from "../../settings/read";
 import type { SettingsInput } from "../../settings/schema";
 import { type ApiServer, startApiServer } from "../support/api-server";
 import { installedPulumi, startBareCluster } from "../support/bare-cluster";
-import { kubectl, make } from "../support/cloud";
+import { eventually, kubectl, make } from "../support/cloud";
 
 /* A stack belongs to one cluster. The tests follow one state, which the last release writes first. */
 
@@ -66,7 +66,18 @@ before(async () => {
     GENESTACK_OVERLAY: "",
   };
   await run("pulumi", ["stack", "init", "aio"], { cwd: old, env });
-  await succeeds(first, ["up", "--yes", "--skip-preview"], old);
+  // That release's backup Job fails where NetworkPolicies are enforced.
+  const allowAll = JSON.stringify({
+    apiVersion: "networking.k8s.io/v1",
+    kind: "NetworkPolicy",
+    metadata: { name: "allow-all", namespace: "openstack" },
+    spec: { podSelector: {}, ingress: [{}] },
+  });
+  await Promise.all([
+    succeeds(first, ["up", "--yes", "--skip-preview"], old),
+    eventually("the namespace", 290, () => run("kubectl", ["create", "--filename=-"], { input: allowAll })),
+  ]);
+  await kubectl("delete", "networkpolicy", "allow-all", "-n", "openstack");
 });
 
 after(async () => {
