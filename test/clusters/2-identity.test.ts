@@ -21,6 +21,7 @@ import type { SettingsInput } from "../../settings/schema";
 import { type ApiServer, startApiServer } from "../support/api-server";
 import { installedPulumi, startBareCluster } from "../support/bare-cluster";
 import { eventually, kubectl, make } from "../support/cloud";
+import { plainProject } from "../support/sandbox";
 
 /* A stack belongs to one cluster. The tests follow one state, which the last release writes first. */
 
@@ -191,8 +192,9 @@ test("pulumi destroy deletes nothing in another cluster that has objects of the 
 test("Cloud uses the caller's provider and dependsOn, whatever KUBECONFIG says", async () => {
   const own = join(folder, "own");
   mkdirSync(own);
-  for (const name of ["node_modules", "package.json", "tsconfig.json", "Pulumi.yaml"])
+  for (const name of ["node_modules", "package.json", "tsconfig.json"])
     symlinkSync(join(current, name), join(own, name));
+  writeFileSync(join(own, "Pulumi.yaml"), plainProject);
   writeFileSync(
     join(own, "index.ts"),
     `import * as kubernetes from "@pulumi/kubernetes";
