@@ -16,8 +16,9 @@ export function guardDestroy(cluster: string, cloud: pulumi.Resource, namespace:
     metadata: { name: `stack-belongs-to-cluster-${cluster}`, namespace: "openstack" },
   };
   const roleRef = { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name: "none" };
-  registerObject(marker.metadata.name, { ...marker, roleRef }, { parent: cloud, dependsOn: namespace });
-  setFields(`destroy-only-on-cluster-${cluster}`, marker, {
+  // No UID in these names: in a move, Pulumi refreshes only the resources that the program still declares.
+  registerObject("cluster-marker", { ...marker, roleRef }, { parent: cloud, dependsOn: namespace });
+  setFields("fails-if-KUBECONFIG-is-another-cluster", marker, {
     parent: cloud,
     dependsOn: cloud,
     retainOnDelete: false,

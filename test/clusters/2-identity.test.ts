@@ -164,6 +164,7 @@ test(`A state of ${released} is upgraded through a second kubeconfig, and nothin
 test("Another kubeconfig for the same cluster changes nothing, even when the previous file is gone", async () => {
   rmSync(second);
   await succeeds(first, ["preview", "--expect-no-changes"]);
+  await succeeds(first, ["preview", "--refresh", "--expect-no-changes"]);
 });
 
 test("A preview without a cluster works, and an update is refused", async () => {
@@ -183,7 +184,7 @@ test("pulumi destroy deletes nothing in another cluster that has objects of the 
   const contents = await contentsOfOther();
   assert.match(
     await fails(other.kubeconfig, ["destroy", "--yes", "--skip-preview"]),
-    /destroy-only-on-cluster/,
+    /fails-if-KUBECONFIG-is-another-cluster/,
   );
   assert.equal(await contentsOfOther(), contents);
   await succeeds(first, ["preview", "--expect-no-changes"]);
