@@ -76,7 +76,7 @@ before(async () => {
     certificate: { acme: { server: authority.url, ca: authority.ca } },
   };
   writeFileSync(overlay, stringify({ config }));
-  writeFileSync(join(folder, "root.crt"), await authority.root());
+  writeFileSync(join(folder, "root.crt"), await eventually("the ACME server", 30, authority.root));
   copyFileSync(kubeconfig, join(folder, "kubeconfig"));
   await run("git", ["clone", "--quiet", project, checkout]);
   for (const name of Object.keys(process.env))
