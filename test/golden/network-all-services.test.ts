@@ -9,7 +9,11 @@ import { objectsOf, type Overlay, previewSteps } from "../support/preview";
 
 /* The NetworkPolicies of clouds with every service, evaluated by the specification. */
 
-const everything: Overlay = { "genestack:services": serviceNames, "genestack:monitoring": { enabled: true } };
+const everything: Overlay = {
+  "genestack:services": serviceNames,
+  "genestack:imageRegistry": "genestack.local",
+  "genestack:monitoring": { enabled: true },
+};
 
 /** Adds every host-network pod, and services that call a public endpoint. */
 const hostNetwork: Overlay = {
@@ -19,7 +23,10 @@ const hostNetwork: Overlay = {
   "genestack:neutron": { providerNetworks: { rack: { bridge: "br-rack" } } },
   "genestack:nova": { compute: { driver: "libvirt" } },
   "genestack:glance": { config: { "glance-api.conf": { DEFAULT: { use_keystone_limits: true } } } },
-  "genestack:cinder": { backends: { lvm: { type: "lvm", volumeGroup: "cinder", nodes: { disks: "yes" } } } },
+  "genestack:cinder": {
+    image: "cinder:with-lvm",
+    backends: { lvm: { type: "lvm", volumeGroup: "cinder", nodes: { disks: "yes" } } },
+  },
   "genestack:designate": { pools: { internal: { nameServers: ["ns.example.org"] } } },
   "genestack:octavia": { amphora: { image: "amphora:16.0" } },
   "genestack:ironic": {
