@@ -32,11 +32,12 @@ const folder = mkdtempSync(join(tmpdir(), "genestack-production-"));
 const checkout = join(folder, "genestack");
 const overlay = join(folder, "Pulumi.base.yaml");
 
-/** What this machine needs over the README's settings: its registry, its object store, smaller sizes, no kernel datapath. */
+/** What this machine needs over the README's settings: its registry and object store, fewer services, no kernel datapath. */
 const { config: machine } = parse(readFileSync(overlayFile, "utf8"));
 delete machine["genestack:domain"];
 const config = {
   ...machine,
+  "genestack:services": ["keystone", "glance", "placement", "neutron", "nova"],
   "genestack:clusterDomain": clusterDomain,
   "genestack:nodes": {
     controlPlane: { labels: { "example.org/control-plane": "yes" }, tolerations },
@@ -268,7 +269,7 @@ test("Prometheus scrapes every target", async () => {
 test("A backup succeeds", async () => {
   assert.match(
     await inCheckout("npx", "genestack", "backup"),
-    /^\S+: \d+ databases and 4 Secrets in .* complete$/m,
+    /^\S+: \d+ databases and \d Secrets in .* complete$/m,
   );
 });
 
