@@ -1,6 +1,8 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../releases/catalogue/types";
 import { podNames } from "../stateful-set";
+import { apiPorts } from "./api-ports";
+import { untilListening } from "./await-connections";
 import { environmentName, type OptionValue } from "./configuration";
 import { consumer, type Pod, type ServiceDescription, type Workload, wsgi } from "./description";
 import { keyManager, keyManagerClient } from "./key-manager";
@@ -73,6 +75,9 @@ const affinityFilters = ["ServerGroupAffinityFilter", "ServerGroupAntiAffinityFi
 const withoutAffinity = (filters: OptionValue) =>
   affinityFilters.every((filter) => String(filters).includes(filter)) ? undefined : filters;
 
+/** The conductor and the scheduler exit if Placement does not answer when they start. */
+const awaitPlacement = { placement: { command: untilListening("placement-api", apiPorts.placement) } };
+
 const pools = greenPool("database", "api_database");
 
 /** How users see the screens of their servers; Debian's noVNC and the original both have this page. */
@@ -134,9 +139,10 @@ export function nova(args: NovaSurroundings) {
         env: [...api("nova-metadata"), sharedSecret],
         ...afterConductor,
       },
-      conductor: consumer([`${environment}/bin/nova-conductor`], { env: pools }),
+      conductor: consumer([`${environment}/bin/nova-conductor`], { env: pools, init: awaitPlacement }),
       scheduler: consumer(scheduler, {
         env: pools,
+        init: awaitPlacement,
         files: ["nova.conf", schedulerFile],
         ...afterConductor,
       }),
