@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { parse, stringify } from "yaml";
+import { monitoringNamespace } from "../../components/namespace";
 import { overlayFile } from "../../local/environment";
 import { prepareFirstServer } from "../../local/first-server";
 import { kubeconfig } from "../../local/kubeconfig";
@@ -15,7 +17,6 @@ import { cloudSettings } from "../../settings/read";
 import { type AcmeServer, startAcmeServer } from "../support/acme";
 import { installedPulumi, startBareCluster } from "../support/bare-cluster";
 import { eventually, kubectl, kubectlJson, make } from "../support/cloud";
-import { query } from "../support/monitoring";
 
 /*
  * The README's "On your own cluster", word for word, in a fresh clone. The cluster is as strict as production ones: three
@@ -257,11 +258,18 @@ test("A libvirt instance answers ping, also after a live migration", async () =>
   assert.notEqual(await pingInstance(), source);
 });
 
-test("Prometheus scrapes every target", async () => {
+test("Prometheus scrapes every target", async (context) => {
+  // Its NetworkPolicy admits only its own namespace.
+  const forward = ["port-forward", "-n", monitoringNamespace, "prometheus-cloud-0", "19090:9090"];
+  const tunnel = spawn("kubectl", forward, { stdio: "ignore" });
+  context.after(() => tunnel.kill());
   await eventually("all targets are up", 180, async () => {
-    const targets = await query("up");
-    const down = targets.filter(({ value }) => value[1] !== "1").map(({ metric }) => metric);
-    assert.deepEqual(down, []);
+    const response = await fetch("http://127.0.0.1:19090/api/v1/targets?state=active");
+    const targets: any[] = ((await response.json()) as any).data.activeTargets;
+    assert.deepEqual(
+      targets.filter(({ health }) => health !== "up").map(({ scrapeUrl }) => scrapeUrl),
+      [],
+    );
     return targets.length > 10;
   });
 });
