@@ -1825,6 +1825,122 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "600"
+            - placement-api:8778
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_DATABASE__MAX_POOL_SIZE
+              value: "2"
+            - name: OS_DATABASE__MAX_OVERFLOW
+              value: "4"
+            - name: OS_DATABASE__POOL_TIMEOUT
+              value: "300"
+            - name: OS_API_DATABASE__MAX_POOL_SIZE
+              value: "2"
+            - name: OS_API_DATABASE__MAX_OVERFLOW
+              value: "4"
+            - name: OS_API_DATABASE__POOL_TIMEOUT
+              value: "300"
+          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: placement
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       securityContext:
         fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
@@ -2043,6 +2159,122 @@ spec:
             - mountPath: /var/lib/nova
               name: state
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "600"
+            - placement-api:8778
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_DATABASE__MAX_POOL_SIZE
+              value: "2"
+            - name: OS_DATABASE__MAX_OVERFLOW
+              value: "4"
+            - name: OS_DATABASE__POOL_TIMEOUT
+              value: "300"
+            - name: OS_API_DATABASE__MAX_POOL_SIZE
+              value: "2"
+            - name: OS_API_DATABASE__MAX_OVERFLOW
+              value: "4"
+            - name: OS_API_DATABASE__POOL_TIMEOUT
+              value: "300"
+          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: placement
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
       securityContext:
         fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
