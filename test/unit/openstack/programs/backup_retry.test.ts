@@ -61,10 +61,7 @@ describe("A backup pod", { skip }, () => {
     ] as const) {
       const { code, stderr } = await runInPod(statement, 1, 0);
       assert.equal(code, 1);
-      assert.match(
-        stderr,
-        RegExp(`Cannot connect to ${peer} at ${address} after 0 s: .*NetworkPolicy`, "s"),
-      );
+      assert.match(stderr, RegExp(`Cannot connect to ${peer} at ${address} after 0 s: .*NetworkPolicy`, "s"));
     }
   });
 });
