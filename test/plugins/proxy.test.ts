@@ -68,7 +68,7 @@ test("a request that times out in the queue gets the status that its client retr
   }
 });
 
-test("requests beyond 500 are rejected at once", { skip, timeout: 30_000 }, async (context) => {
+test("requests beyond 500 are rejected at once", { timeout: 30_000 }, async (context) => {
   const { url, occupy } = await startProxy(context, "120s");
   await occupy();
   const { status, headers } = await Promise.any(Array.from({ length: 510 }, () => send(url)));
