@@ -231,6 +231,27 @@ test("The cloud moves to a new cluster when the stack says so, with its password
   await succeeds(kubeconfig, ["preview", "--expect-no-changes"]);
 });
 
+test("A backup is restored in the new cluster, and the restore does not act again when its Job is replaced", async () => {
+  const [point] = /^\w+/.exec(await run("genestack", ["backup"]))!;
+  await succeeds(kubeconfig, ["config", "set", "--path", "genestack:restore.point", point]);
+  await succeeds(kubeconfig, ["up", "--yes", "--skip-preview"]);
+  await assertIssuesTokens((await outputs()).adminPassword);
+
+  const inCloud = (...args: string[]) => kubectl("-n", "openstack", ...args);
+  const keys = () => inCloud("get", "secret", "keystone-fernet-keys", "-o=jsonpath={.data}");
+  const restored = await keys();
+  await inCloud("create", "job", "rotate", "--from=cronjob/keystone-fernet-rotate");
+  await inCloud("wait", "job/rotate", "--for=condition=Complete", "--timeout=100s");
+  const rotated = await keys();
+  assert.ok(rotated !== restored, "the keys were not rotated");
+  const patch = { spec: { template: { metadata: { annotations: { again: "yes" } } } } };
+  const file = parse(readFileSync(stackFile, "utf8"));
+  file.config["genestack:backup"] = { patches: [{ target: { kind: "Job", name: "backup-restore" }, patch }] };
+  writeFileSync(stackFile, stringify(file));
+  assert.match(await succeeds(kubeconfig, ["up", "--yes", "--skip-preview"]), /backup-restore\S* created/);
+  assert.ok((await keys()) === rotated, "the restore wrote its keys again");
+});
+
 test("pulumi destroy works on the stack's own cluster", async () => {
   await succeeds(kubeconfig, ["destroy", "--yes", "--skip-preview"]);
   assert.equal(await kubectl("get", "deployments,rolebindings", "-n", "openstack", "-o=name"), "");
