@@ -3,7 +3,7 @@ import { type Checked, type Config, config } from "../../releases/catalogue/type
 import { environmentName } from "./configuration";
 import { consumer, type ServiceDescription, wsgi } from "./description";
 import { type GatewayCa, gatewayCaFile } from "./gateway-ca";
-import { environment, pythonCommand } from "./program";
+import { environment, importable, pythonCommand } from "./program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "./service";
 
 /** `Given` is inferred: the configuration as it is written. */
@@ -49,6 +49,7 @@ export function magnum({
     name: environmentName("trust", "trustee_domain_admin_password"),
     ...{ secret: "magnum-domain-admin", key: "password" },
   };
+  const loader = importable("internal_keystone.py");
   return {
     name: "magnum",
     catalog: [{ type: "container-infra", name: "magnum", workload: "api", path: "/v1" }],
@@ -56,7 +57,13 @@ export function magnum({
     messaging: true,
     clients: ["keystone_auth"],
     workloads: {
-      api: wsgi("magnum.api.app:build_wsgi_app", { port: 9511, health: "/healthcheck", env: [trustee] }),
+      // It looks up the project of a new quota with keystoneclient, which would use the public URL.
+      api: wsgi("internal_keystone:application", {
+        port: 9511,
+        health: "/healthcheck",
+        env: [trustee, { name: "APPLICATION", value: "magnum.api.app:build_wsgi_app" }, ...loader.env],
+        volumes: loader.volumes,
+      }),
       conductor: consumer(pythonCommand("magnum_conductor.py"), {
         env: [
           trustee,
