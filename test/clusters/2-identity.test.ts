@@ -180,7 +180,7 @@ test("Another cluster is refused, with both identities", async () => {
 test("pulumi destroy deletes nothing in another cluster that has objects of the same names", async () => {
   await other.kubectl("create", "namespace", "openstack");
   await other.kubectl("create", "secret", "generic", "keystone-admin", "-n", "openstack");
-  await other.kubectl("create", "priorityclass", "openstack-infrastructure");
+  await other.kubectl("create", "priorityclass", "openstack-infrastructure", "--value=1000000");
   const contents = await contentsOfOther();
   assert.match(
     await fails(other.kubeconfig, ["destroy", "--yes", "--skip-preview"]),
