@@ -43,7 +43,8 @@ export async function flagsOf(provider: pulumi.ProviderResource): Promise<string
   const flags: string[] = [];
   for (const name of ["kubeconfig", "context", "cluster"]) {
     const argument = (provider as unknown as Record<string, Argument>)[name]!;
-    if (!(await argument.isKnown)) return undefined;
+    // In a preview an omitted argument is unknown too, so only the kubeconfig can tell.
+    if (name === "kubeconfig" && !(await argument.isKnown)) return undefined;
     const value = await argument.promise();
     if (value) flags.push(`--${name}=${name === "kubeconfig" ? kubeconfigFile(value) : value}`);
   }
