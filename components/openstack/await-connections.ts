@@ -19,6 +19,9 @@ const command = (seconds: number, targets: string[]): string[] => [
   ...targets,
 ];
 
+/** Whether a container only waits. It has its pod's environment, but logs in nowhere. */
+export const onlyWaits = ({ command = [] }: { command?: string[] }): boolean => command[2] === script;
+
 /** Waits for a service that may be installed later in the same update. After ten minutes it says so, and is restarted. */
 export const untilListening = (host: string, port: number): string[] => command(600, [`${host}:${port}`]);
 

@@ -1,6 +1,7 @@
 import { isIni, parseIni } from "../../../releases/catalogue/ini";
 import type { KubeObject } from "../../chart";
 import { podSpec } from "../../chart/object";
+import { onlyWaits } from "../await-connections";
 import type { ContainerView, EnvironmentValue, ServiceView } from "./cloud-view";
 
 /** A DaemonSet has a pod on each of its nodes, whose number only the cluster knows: those of a control plane. */
@@ -49,9 +50,9 @@ function containersOf(
     environment: Object.fromEntries((container.env ?? []).map((one: any) => [one.name, valueOf(one)])),
   });
   return [
-    ...(spec.initContainers ?? []).map((container: any) =>
-      view(container, container.restartPolicy === "Always" ? replicas : undefined),
-    ),
+    ...(spec.initContainers ?? [])
+      .filter((container: any) => !onlyWaits(container))
+      .map((container: any) => view(container, container.restartPolicy === "Always" ? replicas : undefined)),
     ...spec.containers.map((container: any) => view(container, replicas)),
   ];
 }
