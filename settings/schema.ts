@@ -1,5 +1,6 @@
 import { isIPv4 } from "node:net";
 import { z } from "zod";
+import { isCidr } from "../components/cidr";
 import { mebibytes } from "../components/infrastructure/resources";
 import { definitions } from "../components/openstack/ceilometer/definitions";
 import { volumeBackend } from "../components/openstack/cinder/backends";
@@ -124,12 +125,7 @@ const service = z.strictObject({
 /** Private addresses of web servers that users may name: others are for the cloud itself. */
 const webServers = z
   .array(
-    z
-      .string()
-      .refine(
-        (range) => [z.cidrv4(), z.cidrv6()].some((type) => type.safeParse(range).success),
-        "a range of addresses such as 10.1.2.0/24, or 10.1.2.3/32 for a single one",
-      ),
+    z.string().refine(isCidr, "a range of addresses such as 10.1.2.0/24, or 10.1.2.3/32 for a single one"),
   )
   .optional();
 

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { isCidr } from "../../cidr";
 import { environmentName, type Groups } from "../configuration";
 import { type Access, ceph, cephPool, s3, s3Bucket } from "../storage";
 
@@ -7,14 +8,7 @@ import { type Access, ceph, cephPool, s3, s3Bucket } from "../storage";
  * Internet. Default: the IP address or Kubernetes Service in `endpoint`; otherwise any address.
  */
 const cidrs = z
-  .array(
-    z
-      .string()
-      .refine(
-        (range) => [z.cidrv4(), z.cidrv6()].some((type) => type.safeParse(range).success),
-        "a CIDR such as 10.1.2.0/24, or 10.1.2.3/32 for a single address",
-      ),
-  )
+  .array(z.string().refine(isCidr, "a CIDR such as 10.1.2.0/24, or 10.1.2.3/32 for a single address"))
   .optional();
 
 /** What holds images. */
