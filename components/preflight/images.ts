@@ -13,7 +13,7 @@ import { type ImageNeed, imageNeeds } from "../../settings/image-needs";
 import { imageOf, imagesOf, libvirtImageOf, monitorsImageOf, releaseOf } from "../../settings/images";
 import type { ServiceName, Settings } from "../../settings/schema";
 import type { Finding } from "./finding";
-import { type Answer, askRegistry, distinctFindings, type Login } from "./registry";
+import { type Answer, askRegistry, type Login } from "./registry";
 
 type AskRegistry = (reference: string, login?: Login) => Promise<Answer>;
 
@@ -35,6 +35,11 @@ export async function imageFindings(
     ...imageNeeds(settings).flatMap((need) => contentFinding(settings, need) ?? []),
   ]);
 }
+
+/** Reports a registry's problem once, not for each of its images. */
+const distinctFindings = (findings: Finding[]): Finding[] => [
+  ...new Map(findings.map((finding) => [finding.what, finding])).values(),
+];
 
 /** A published image that the settings select by its release. */
 interface DefaultImage {

@@ -25,20 +25,9 @@ export interface Answer {
 }
 
 /**
- * Asks the registries whether they have the images, as nodes will:
- * https://distribution.github.io/distribution/spec/api/ What only the nodes can reach is left to them.
+ * Asks the registry of an image for its manifest, as nodes will: https://distribution.github.io/distribution/spec/api/
+ * What only the nodes can reach is left to them.
  */
-export async function checkImages(references: string[], login?: Login): Promise<Finding[]> {
-  const answers = await Promise.all(references.map((reference) => askRegistry(reference, login)));
-  return distinctFindings(answers.flatMap(({ finding }) => finding ?? []));
-}
-
-/** Reports a registry's problem once, not for each of its images. */
-export const distinctFindings = (findings: Finding[]): Finding[] => [
-  ...new Map(findings.map((finding) => [finding.what, finding])).values(),
-];
-
-/** Asks the registry of one image for its manifest. */
 export async function askRegistry(reference: string, login?: Login): Promise<Answer> {
   const [, host = "", name, tag, digest] = /^([^/]+)\/(.+?)(?::([^/:@]+))?(?:@(.+))?$/.exec(reference) ?? [];
   // RFC 6762 keeps these names from the DNS.

@@ -2,7 +2,9 @@ import assert from "node:assert/strict";
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { after, before, test } from "node:test";
-import { checkImages } from "../../../components/preflight/registry";
+import { imageFindings } from "../../../components/preflight/images";
+import { askRegistry } from "../../../components/preflight/registry";
+import { cloudSettings } from "../../../settings/read";
 import { freePort } from "../../support/registry";
 
 /* A registry that gives tokens, as the public ones do: https://distribution.github.io/distribution/spec/auth/token/ */
@@ -43,26 +45,29 @@ after(() => server.close());
 const login = (password: string) => ({ host, username: "puller", password });
 
 test("Images that are there, by tag or digest, give no findings", async () => {
-  const images = ["any:1.0", "any:2.0@sha256:0f", "cloud/own:1.0"].map((name) => `${host}/${name}`);
-  assert.deepEqual(await checkImages(images, login("s3cret")), []);
+  for (const name of ["any:1.0", "any:2.0@sha256:0f", "cloud/own:1.0"])
+    assert.deepEqual(await askRegistry(`${host}/${name}`, login("s3cret")), { exists: true });
 });
 
 test("An image that is not there is found", async () => {
-  const [found] = await checkImages([`${host}/any:3.0`]);
-  assert.equal(found?.what, `there is no image ${host}/any:3.0`);
-  assert.equal(found.blocks, "every update");
+  const { finding } = await askRegistry(`${host}/any:3.0`);
+  assert.equal(finding?.what, `there is no image ${host}/any:3.0`);
+  assert.equal(finding.blocks, "every update");
 });
 
 test("A log-in that is refused is found; without one, nodes may have their own", async () => {
-  const images = [`${host}/cloud/own:1.0`];
-  const [found] = await checkImages(images, login("wrong"));
-  assert.equal(found?.what, `the registry ${host} refuses the user puller for cloud/own`);
-  assert.deepEqual(await checkImages(images), []);
+  const image = `${host}/cloud/own:1.0`;
+  const { finding } = await askRegistry(image, login("wrong"));
+  assert.equal(finding?.what, `the registry ${host} refuses the user puller for cloud/own`);
+  assert.deepEqual(await askRegistry(image), {});
 });
 
 test("A registry that does not answer is said once, and may be one for the nodes alone", async () => {
-  const away = `127.0.0.1:${await freePort()}`;
-  const found = await checkImages([`${away}/one:1`, `${away}/two:1`]);
+  const imageRegistry = `127.0.0.1:${await freePort()}`;
+  const found = await imageFindings(
+    cloudSettings({ footprint: "aio", domain: "cloud.test", imageRegistry }),
+    [],
+  );
   assert.deepEqual(
     found.map(({ blocks }) => blocks),
     ["nothing"],
@@ -71,5 +76,5 @@ test("A registry that does not answer is said once, and may be one for the nodes
 });
 
 test("Names that only the nodes know are not asked for", async () => {
-  assert.deepEqual(await checkImages(["genestack.local/openstack:2024.1"]), []);
+  assert.deepEqual(await askRegistry("genestack.local/openstack:2024.1"), {});
 });

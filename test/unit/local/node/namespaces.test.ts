@@ -1,10 +1,9 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
 import { test } from "node:test";
 import { bootScript, onNode, ownFolders } from "../../../../local/node/namespaces";
 import { nodesOf } from "../../../../local/node/node";
+import { goldenObjects, podsOf, stacks } from "../../../support/golden";
 
 const nodes = nodesOf(3);
 const lines = bootScript(nodes[1]!, nodes).split("\n");
@@ -41,20 +40,23 @@ test("A program of the one node is started as it is, and one of an isolated node
 const ofMachine = ["/dev", "/lib/modules", "/run/udev", "/sys/fs/cgroup"];
 
 test("Whatever folder of its node a pod mounts, each node has its own", () => {
-  const golden = resolve(__dirname, "../../../golden");
-  const files = ["aio", "base"].flatMap((stack) =>
-    readdirSync(join(golden, stack)).map((name) => join(golden, stack, name)),
+  const mounts = podsOf(stacks.flatMap(goldenObjects)).flatMap(({ spec }) =>
+    [...(spec.initContainers ?? []), ...spec.containers]
+      .flatMap(({ volumeMounts = [] }) => volumeMounts)
+      .flatMap(({ name, readOnly = false }) => {
+        const { hostPath } = spec.volumes.find((volume: { name: string }) => volume.name === name) ?? {};
+        return hostPath ? [{ path: hostPath.path, readOnly }] : [];
+      }),
   );
-  const mounted = new Set(
-    files.flatMap((file) =>
-      [...readFileSync(file, "utf8").matchAll(/hostPath:\n\s+path: (.+)/g)].map(([, path]) => path!),
-    ),
+  assert.ok(mounts.some(({ path }) => path === "/run/openvswitch"));
+  const shared = mounts.filter(
+    ({ path }) => !ownFolders.some((own) => `${path}/`.startsWith(`${own}/`)) && !ofMachine.includes(path),
   );
-  assert.ok(mounted.has("/run/openvswitch"));
-  const shared = [...mounted].filter(
-    (path) => !ownFolders.some((own) => `${path}/`.startsWith(`${own}/`)) && !ofMachine.includes(path),
+  // libvirt's pod reads the node's own /etc/libvirt through it, because Talos cannot create that folder.
+  assert.deepEqual(
+    shared.filter(({ path, readOnly }) => !(path === "/etc" && readOnly)),
+    [],
   );
-  assert.deepEqual(shared, []);
 });
 
 test("With a read-only /etc, a node has no folders of its own there", () => {
