@@ -1,6 +1,6 @@
 import { test } from "node:test";
 import { run } from "../../local/run";
-import { kubectl, kubectlJson, namespace } from "../support/cloud";
+import { kubectl, kubectlJson, namespace, startJob } from "../support/cloud";
 
 test("What is done on a schedule succeeds", async () => {
   const { items } = await kubectlJson<{ items: { metadata: { name: string } }[] }>(
@@ -10,8 +10,7 @@ test("What is done on a schedule succeeds", async () => {
   const schedules = items.map(({ metadata }) => metadata.name).filter((name) => !name.startsWith("backup-"));
   const jobs = schedules.map((name) => `job/now-${name}`);
   try {
-    for (const name of schedules)
-      await kubectl("create", "job", "-n", namespace, `--from=cronjob/${name}`, `now-${name}`);
+    for (const name of schedules) await startJob(name, `now-${name}`);
     const wait = ["wait", "-n", namespace, "--for=condition=Complete", "--timeout=400s"];
     await run("kubectl", [...wait, ...jobs], { timeout: 500 });
   } finally {

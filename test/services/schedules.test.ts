@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { eventually, kubectl, kubectlJson, namespace } from "../support/cloud";
+import { eventually, kubectl, kubectlJson, namespace, startJob } from "../support/cloud";
 
 test("NetworkPolicies are enforced: Placement cannot reach Heat", async () => {
   const probe = `
@@ -15,20 +15,15 @@ for host, port in (("keystone-api", 5000), ("heat-api", 8004)):
 test("Every CronJob succeeds at its first attempt", async (context) => {
   const { items } = await kubectlJson<{ items: any[] }>("get", "cronjobs", "--all-namespaces");
   assert.ok(items.some(({ metadata }) => metadata.name === "backup-points"));
-  const jobs = items.map(({ metadata }) => ({
-    cronJob: metadata.name,
-    at: `--namespace=${metadata.namespace}`,
-  }));
-  for (const { cronJob, at } of jobs)
-    await kubectl("create", "job", at, `--from=cronjob/${cronJob}`, `now-${cronJob}`);
-  for (const { cronJob, at } of jobs)
-    await context.test(cronJob, async () => {
+  for (const { metadata } of items) await startJob(metadata.name, `now-${metadata.name}`, metadata.namespace);
+  for (const { metadata } of items)
+    await context.test(metadata.name, async () => {
+      const job = [`--namespace=${metadata.namespace}`, `job/now-${metadata.name}`];
       const { failed } = await eventually("the Job has ended", 290, async () => {
-        const { status } = await kubectlJson("get", "job", at, `now-${cronJob}`);
+        const { status } = await kubectlJson("get", ...job);
         return (status.succeeded || status.failed) && status;
       });
-      if (failed)
-        assert.fail(await kubectl("logs", at, `job/now-${cronJob}`, "--all-containers", "--ignore-errors"));
-      await kubectl("delete", "job", at, `now-${cronJob}`);
+      if (failed) assert.fail(await kubectl("logs", ...job, "--all-containers", "--ignore-errors"));
+      await kubectl("delete", ...job);
     });
 });

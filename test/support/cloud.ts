@@ -16,6 +16,17 @@ export const kubectl = (...args: string[]): Promise<string> => run("kubectl", ar
 export const kubectlJson = async <T = any>(...args: string[]): Promise<T> =>
   JSON.parse(await kubectl(...args, "-o", "json")) as T;
 
+/**
+ * Starts a Job from a CronJob's template. Not `kubectl create job --from`: the CronJob would own that Job, and delete it
+ * as soon as a scheduled one has finished.
+ */
+export async function startJob(cronJob: string, name: string, inNamespace = namespace): Promise<void> {
+  const { spec } = await kubectlJson("get", "cronjob", "-n", inNamespace, cronJob);
+  const metadata = { name, namespace: inNamespace };
+  const job = { apiVersion: "batch/v1", kind: "Job", metadata, spec: spec.jobTemplate.spec };
+  await run("kubectl", ["create", "--filename=-"], { input: JSON.stringify(job), timeout: 120 });
+}
+
 /** The OpenStack client; `--format json` is added and parsed. */
 export const openstack = async <T = any>(...args: string[]): Promise<T> => {
   const text = await run("openstack", [...args, "--format", "json"], { timeout: 300 });
