@@ -8,6 +8,7 @@ import { checkLocationsHidden, showsDirectUrl } from "./glance/locations";
 import { home, type ImageStores, store, storeGroups, usualStores } from "./glance/stores";
 import { keyManager, keyManagerClient } from "./key-manager";
 import { environment, noClients, portBehindProxy } from "./program";
+import { seed } from "./seed";
 import { OpenStackService, type OpenStackServiceArgs } from "./service";
 import { together } from "./storage";
 
@@ -113,7 +114,11 @@ export function glance({
     migrations: {
       "db-sync": ["sh", "/programs/glance_db.sh"],
       // Names of the properties that images may have.
-      metadefs: [manage, "db_load_metadefs", `${environment}/etc/glance/metadefs`],
+      metadefs: seed("database", "metadef_namespaces", [
+        manage,
+        "db_load_metadefs",
+        `${environment}/etc/glance/metadefs`,
+      ]),
     },
     afterwards: { "db-contract": { command: [manage, "db_contract"] } },
     cronJobs: {

@@ -21,7 +21,7 @@ const scripts: Record<string, Dependency[]> = {
   "certificates.py": [],
   "cinder_internal_tenant.py": ["database", "keystone"],
   "deregister.py": ["keystone"],
-  "flavors.py": ["keystone", "own"],
+  "flavors.py": ["database", "keystone", "own"],
   "identity_providers.py": ["keystone"],
   "keys.py": [],
   "provider_network.py": ["keystone", "neutron"],

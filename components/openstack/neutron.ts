@@ -49,6 +49,7 @@ export type NeutronSurroundings = Network &
   };
 
 export function neutron(args: NeutronSurroundings) {
+  const restore = args.backups?.restoreOf("neutron");
   return {
     name: "neutron",
     catalog: [{ type: "network", name: "neutron", workload: "api" }],
@@ -66,9 +67,7 @@ export function neutron(args: NeutronSurroundings) {
       ],
     },
     // OVN has what the databases had before.
-    ...(args.backups?.restoreOf("neutron") === undefined
-      ? {}
-      : { afterwards: { "ovn-sync": ovnSync(args) } }),
+    ...(restore === undefined ? {} : { afterwards: { "ovn-sync": ovnSync(args, restore) } }),
     cronJobs: { "ovn-repair": ovnRepair(args) },
     secrets: { metadata: "password" },
     calls: ["nova", "placement", ...(args.named ? (["designate"] as const) : [])],

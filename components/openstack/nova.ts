@@ -19,6 +19,7 @@ import { bareMetal } from "./nova/bare-metal";
 import { certificates, certificatesJob, serversMove } from "./nova/migration";
 import { reservationFilters } from "./nova/reservations";
 import { environment, pythonCommand } from "./program";
+import { seed } from "./seed";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "./service";
 import { serviceClean } from "./service-clean";
 import { originOf } from "./service-url";
@@ -164,7 +165,10 @@ export function nova(args: NovaSurroundings) {
       "online-migrations": { command: manage("db", "online_data_migrations") },
       // Those that come later, the scheduler finds by itself.
       "discover-hosts": { command: manage("cell_v2", "discover_hosts", "--verbose") },
-      flavors: { command: pythonCommand("flavors.py", "/etc/nova/nova.conf", region), databases: [] },
+      flavors: {
+        command: seed("api_database", "flavors", pythonCommand("flavors.py", "/etc/nova/nova.conf", region)),
+        databases: ["nova_api"],
+      },
     },
     cronJobs: {
       archive,

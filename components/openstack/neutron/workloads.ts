@@ -61,19 +61,22 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
 
 const syncCommand = [`${environment}/bin/neutron-ovn-db-sync-util`, ...withFiles];
 
-/** Makes OVN's networks those of Neutron's database. */
-export const ovnSync = (args: NeutronSurroundings): Pod => ({
-  command: withOvnAddresses(...syncCommand),
+/** A pod whose script decides whether to run the sync in repair mode. */
+const syncPod = (args: NeutronSurroundings, script: string, ...words: string[]): Pod => ({
+  command: withOvnAddresses(...pythonCommand(script, ovnIdentity.file, ...words), ...syncCommand),
   files,
   ...ovnClient(args.ovn),
   env: [...ovnClient(args.ovn).env, { name: environmentName("ovn", "neutron_sync_mode"), value: "repair" }],
 });
 
+/** Makes OVN's networks those of Neutron's database, once for each restore. */
+export const ovnSync = (args: NeutronSurroundings, restore: string): Pod =>
+  syncPod(args, "ovn_sync.py", restore);
+
 /** Brings back networks that OVN has lost, which nobody else would notice. */
 export const ovnRepair = (args: NeutronSurroundings): Pod & { schedule: string } => ({
-  ...ovnSync(args),
+  ...syncPod(args, "ovn_repair.py"),
   schedule: "2-59/5 * * * *",
-  command: withOvnAddresses(...pythonCommand("ovn_repair.py", ovnIdentity.file), ...syncCommand),
   dependsOn: ["Deployment/api"],
 });
 

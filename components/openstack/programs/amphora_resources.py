@@ -87,8 +87,10 @@ def ensure_image(cloud: Cloud, tag: str, disk: pathlib.Path) -> None:
 def main(configuration: str, region: str, file: str, disk: str) -> None:
     cloud = connect(configuration, region)
     wanted = json.loads(pathlib.Path(file).read_text())
+    # On the first run only: an operator may have set quotas since.
+    if not cloud.network.find_network(wanted["name"], project_id=cloud.current_project_id):
+        lift_quotas(cloud)
     ensure_network(cloud, wanted["name"], wanted["subnet"], wanted["pool"], wanted["controllers"])
-    lift_quotas(cloud)
     ensure_flavor(cloud, wanted["flavor"])
     ensure_image(cloud, wanted["name"], pathlib.Path(disk))
 

@@ -29,11 +29,26 @@ class Bootstrapper(bootstrap.Bootstrapper):
 
     def bootstrap(self) -> None:
         self.exempt_admin()
-        super().bootstrap()
+        # The service catalog is the last step of Keystone's bootstrap.
+        if any(service["type"] == "identity" for service in ProviderAPIs.catalog_api.list_services()):
+            self.update()
+        else:
+            super().bootstrap()
         # At first there was no such user before.
         self.exempt_admin()
         for domain in self.domains:
             ensure_domain(domain)
+
+    def update(self) -> None:
+        """Keystone's steps, without those that would reset the default roles and what they imply."""
+        self._bootstrap_default_domain()
+        self._bootstrap_project()
+        self._bootstrap_admin_user()
+        self.admin_role_id = self._ensure_role_exists(self.admin_role_name)["id"]
+        self._bootstrap_project_role_assignment()
+        self._bootstrap_system_role_assignment()
+        self._bootstrap_region()
+        self._bootstrap_catalog()
 
     def exempt_admin(self) -> None:
         users = ProviderAPIs.identity_api

@@ -1,4 +1,4 @@
-"""Makes the usual flavors, sizes that servers may have, in a cloud that has none at all.
+"""Creates the default flavors.
 
 Usage: flavors.py CONFIGURATION REGION
 """
@@ -19,10 +19,6 @@ FLAVORS = {
 
 def main(configuration: str, region: str) -> None:
     compute = own_user.api(configuration, region, "compute")
-    # Private ones as well.
-    if compute.get("/flavors", params={"is_public": "None"}).json()["flavors"]:
-        print("there are flavors already, nothing to do", flush=True)
-        return
     for name, (ram, disk, vcpus) in FLAVORS.items():
         compute.post("/flavors", json={"flavor": {"name": name, "ram": ram, "disk": disk, "vcpus": vcpus}})
         print(f"created flavor {name}", flush=True)

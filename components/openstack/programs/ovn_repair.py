@@ -10,16 +10,12 @@ Usage: ovn_repair.py IDENTITY COMMAND...    the key and certificate for OVN's da
                                             OS_DATABASE__CONNECTION and OS_OVN__OVN_NB_CONNECTION say where both are
 """
 
-import contextlib
-import json
 import os
-import socket
-import ssl
 import subprocess
 import sys
 import time
-import urllib.parse
 
+import northbound
 import sqlalchemy
 
 # Seconds after which a network that was just being made or deleted is in both databases, or in neither.
@@ -33,43 +29,9 @@ def in_neutron() -> set[str]:
 
 
 def in_ovn(identity: str) -> set[str]:
-    """As names of logical switches, neutron-ID, from the first server that answers."""
-    servers = os.environ["OS_OVN__OVN_NB_CONNECTION"].split(",")
-    for server in servers:
-        try:
-            rows = select(server, identity, "Logical_Switch", "name")
-        except OSError as error:
-            print(f"{server}: {error}", flush=True)
-            continue
-        return {row["name"].removeprefix("neutron-") for row in rows}
-    sys.exit("no server of OVN's northbound database answers")
-
-
-def select(server: str, identity: str, table: str, column: str) -> list[dict]:
-    """https://www.rfc-editor.org/rfc/rfc7047#section-4.1.3"""
-    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    # Servers and clients trust whoever has the same key and certificate, whatever the name.
-    tls.check_hostname = False
-    tls.load_verify_locations(identity)
-    tls.load_cert_chain(identity)
-    operation = {"op": "select", "table": table, "where": [], "columns": [column]}
-    request = {"id": 0, "method": "transact", "params": ["OVN_Northbound", operation]}
-    address = urllib.parse.urlsplit(server.replace(":", "://", 1))
-    connection = socket.create_connection((address.hostname, address.port), timeout=30)
-    with connection, tls.wrap_socket(connection) as stream:
-        stream.sendall(json.dumps(request).encode())
-        return read_answer(stream)["result"][0]["rows"]
-
-
-def read_answer(stream: ssl.SSLSocket) -> dict:
-    """One JSON object. The server does not say its length, and keeps the connection open."""
-    text = b""
-    while part := stream.recv(1 << 20):
-        text += part
-        if text.endswith(b"}"):
-            with contextlib.suppress(ValueError):
-                return json.loads(text)
-    raise ConnectionError("closed the connection")
+    """As names of logical switches, neutron-ID."""
+    select = {"op": "select", "table": "Logical_Switch", "where": [], "columns": ["name"]}
+    return {row["name"].removeprefix("neutron-") for row in northbound.transact(identity, select)["rows"]}
 
 
 def main(identity: str, *command: str) -> None:

@@ -133,7 +133,9 @@ test("new tables are made at once, and those of a former release step by step", 
 });
 
 test("tables come before the names of properties that lie in them", () => {
-  assert.deepEqual(valuesOf("ReadWriteOnce").jobs!.metadefs!.dependsOn, ["Job/db-sync"]);
+  const { dependsOn, command } = valuesOf("ReadWriteOnce").jobs!.metadefs!;
+  assert.deepEqual(dependsOn, ["Job/db-sync"]);
+  assert.match(command.join(" "), /seed\.py OS_DATABASE__CONNECTION metadef_namespaces \S+ db_load_metadefs/);
 });
 
 test("images may be fetched from web servers, and an upload is given the time to end", () => {

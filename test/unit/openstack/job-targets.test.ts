@@ -38,7 +38,7 @@ test("Keystone's Jobs wait for its API only after it has started, and key rotati
 
 test("a script waits for the APIs that it calls", () => {
   const flavors = job({ command: pythonCommand("flavors.py") });
-  assert.deepEqual(targetsOf(flavors), [identity, "nova-api.openstack.svc:8774"]);
+  assert.deepEqual(targetsOf(flavors), [database, identity, "nova-api.openstack.svc:8774"]);
   const network = job({ command: pythonCommand("provider_network.py") });
   assert.deepEqual(targetsOf(network), [identity, "neutron-api.openstack.svc:9696"]);
   assert.deepEqual(targetsOf(job(keysPod("fill", "secret"))), []);

@@ -146,3 +146,8 @@ test("until 2025.1 neutron-server runs through the launcher that reads chunked b
   assert.match(command.join(" "), /\/programs\/neutron_server\.py \S+\/bin\/neutron-server --config-file/);
   assert.ok(volumes!.programs!.files!.includes("neutron_server.py"));
 });
+
+test("the sync after a restore is told which restore it is for", () => {
+  const { command } = valuesOf({ backups: { restoreOf: () => "point" } }).jobs!["ovn-sync"]!;
+  assert.match(command.join(" "), /ovn_sync\.py \S+identity\.pem point \S+neutron-ovn-db-sync-util /);
+});

@@ -7,7 +7,7 @@ import { programs, python, skip } from "./python";
  * Runs the program with something in place of Keystone that has its users in a dict, and whose own bootstrap does as
  * keystone/cmd/bootstrap.py: it makes user admin, and gives up on one that may not log in.
  */
-async function bootstrap(admin: object | undefined, domains: string[] = [], ldap = true) {
+async function bootstrap(admin: object | undefined, domains: string[] = [], ldap = true, isRerun = false) {
   const script = `
 import json, runpy, sys
 from types import SimpleNamespace as Record
@@ -15,6 +15,7 @@ from types import SimpleNamespace as Record
 NotFound = type("NotFound", (Exception,), {})
 users = json.loads(${JSON.stringify(JSON.stringify(admin ? { admin } : {}))})
 made = ["partners"]
+steps = []
 
 def find(known, name):
     if name not in known:
@@ -23,7 +24,11 @@ def find(known, name):
 
 class Bootstrapper:
     admin_username = "admin"
+    admin_role_name = "admin"
+    def __getattr__(self, name):
+        return lambda *_: steps.append(name) or {"id": name}
     def bootstrap(self):
+        steps.append("all")
         user = users.setdefault("admin", {"enabled": True, "options": {}})
         assert user["enabled"], "Keystone's own bootstrap has given up"
 
@@ -41,7 +46,8 @@ resource = Record(
     get_domain_by_name=lambda name: find(made, name),
     create_domain=lambda id, domain: made.append(domain["name"]),
 )
-provider = Record(ProviderAPIs=Record(identity_api=identity, resource_api=resource))
+catalog = Record(list_services=lambda: [{"type": "${isRerun ? "identity" : "other"}"}])
+provider = Record(ProviderAPIs=Record(identity_api=identity, resource_api=resource, catalog_api=catalog))
 sys.modules.update({
     "keystone": keystone, "keystone.conf": keystone.conf, "keystone.cmd": keystone.cmd,
     "keystone.common": Record(), "keystone.common.provider_api": provider,
@@ -51,7 +57,7 @@ sys.modules.update({
 sys.path.insert(0, ${JSON.stringify(programs)})
 sys.argv = ["bootstrap.py", ${JSON.stringify(JSON.stringify(exempt.options))}, *${JSON.stringify(domains)}]
 runpy.run_path(${JSON.stringify(join(programs, "bootstrap.py"))}, run_name="__main__")
-print(json.dumps([users["admin"], made]))`;
+print(json.dumps([users["admin"], made, steps]))`;
   return python(["-c", script]);
 }
 
@@ -79,3 +85,19 @@ test("an image without LDAP ends it before anything changes, with the remedy", {
   assert.deepEqual([code, stdout], [1, ""]);
   assert.match(stderr, /^Keystone's image has no LDAP: .*\n {2}remedy: set genestack:keystone\.image/);
 });
+
+test(
+  "a rerun sets the password and endpoints, and leaves default and implied roles alone",
+  { skip },
+  async () => {
+    const stepsOf = async (isRerun: boolean): Promise<string[]> =>
+      JSON.parse((await bootstrap(exempt, [], true, isRerun)).stdout)[2];
+    assert.deepEqual(await stepsOf(false), ["all"]);
+    const steps = await stepsOf(true);
+    assert.ok(steps.includes("_bootstrap_admin_user") && steps.includes("_bootstrap_catalog"), steps.join());
+    assert.deepEqual(
+      steps.filter((step) => /^all$|_role$/.test(step)),
+      [],
+    );
+  },
+);
