@@ -5,6 +5,7 @@ import { config } from "./config";
 import { history } from "./history";
 import { images } from "./images";
 import { local } from "./local";
+import { orphans } from "./orphans";
 import { plan } from "./plan";
 import { restore } from "./restore";
 import { rollback } from "./rollback";
@@ -15,5 +16,18 @@ import { versions } from "./versions";
 export const genestack: Command = {
   summary: "commands for those who run or change a cloud",
   help: "usage: genestack COMMAND ...",
-  commands: { backup, check, config, history, images, local, plan, restore, rollback, upgrade, versions },
+  commands: {
+    backup,
+    check,
+    config,
+    history,
+    images,
+    local,
+    orphans,
+    plan,
+    restore,
+    rollback,
+    upgrade,
+    versions,
+  },
 };

@@ -1,0 +1,150 @@
+import { messageOf, UserError } from "../../components/error";
+import { componentOf, exec, listPods, mountPath, type Pod, podsOf, runningPod, runScript } from "./pods";
+
+type Kind = "instance" | "volume" | "image";
+
+export interface Orphan {
+  kind: Kind;
+  id: string;
+  location: string;
+  /** Why it must not be removed. */
+  keep?: string;
+  remove: () => Promise<unknown>;
+}
+
+export interface Findings {
+  /** Instances come first, so that they are removed before their volumes. */
+  orphans: Orphan[];
+  /** Each with the reason. */
+  notInspected: string[];
+}
+
+/** Times are seconds since the epoch. */
+interface Domain {
+  id: string;
+  name: string;
+  /** Null if no Nova on this node created it. */
+  created: number | null;
+  busy: boolean;
+  /** All UUIDs in its XML, which include those of its volumes. */
+  references: string[];
+  pod: Pod;
+}
+
+const predates = "older than this cloud's database";
+const external = "other clouds may share this storage";
+
+/**
+ * Reads each store before its database. Services write the record before the data, so whatever is being created has a record by
+ * then.
+ */
+export async function findOrphans(): Promise<Findings> {
+  const pods = await listPods();
+  checkCloud(pods);
+  const notInspected: string[] = [];
+  const inspect = <Item>(what: string, list: () => Promise<Item[]>): Promise<Item[]> =>
+    list().catch((error: unknown) => {
+      notInspected.push(`${what}: ${messageOf(error)}`);
+      return [];
+    });
+
+  const domains: Domain[] = [];
+  const onNodes = podsOf(pods, "nova", /^(compute|libvirt)/).filter((pod) => mountPath(pod, "libvirt-run"));
+  for (const node of new Set(onNodes.map(({ spec }) => spec.nodeName)))
+    domains.push(...(await inspect(`node ${node}`, () => listDomains(onNodes, node))));
+  const hasAllNodes = notInspected.length === 0;
+  const instances = await inspect("instances", () => orphanedInstances(pods, domains));
+  const remaining = domains.filter(({ id }) => !instances.some((one) => one.id === id && !one.keep));
+
+  const volumes: Orphan[] = [];
+  for (const pod of podsOf(pods, "cinder", /^volume-(?!types$)/)) {
+    const backend = componentOf(pod).slice("volume-".length);
+    volumes.push(...(await inspect(`Cinder backend ${backend}`, () => orphanedVolumes(pod, backend))));
+  }
+  for (const volume of volumes) {
+    const user = remaining.find(({ references }) => references.includes(volume.id));
+    if (user) volume.keep = `attached to instance ${user.id}`;
+    else if (!hasAllNodes) volume.keep ??= "may be attached on a node that was not inspected";
+  }
+
+  const images =
+    podsOf(pods, "glance", /^api$/).length > 0
+      ? await inspect("Glance", () => orphanedImages(runningPod(pods, "glance", "api"), notInspected))
+      : [];
+  return { orphans: [...instances, ...volumes, ...images], notInspected };
+}
+
+function checkCloud(pods: Pod[]): void {
+  if (podsOf(pods, "keystone", /^api$/).length === 0)
+    throw new UserError("No cloud was found in namespace openstack", {
+      remedy: "point KUBECONFIG at the cloud's cluster",
+    });
+  if (podsOf(pods, "backup", /^restore$/).some(({ status }) => ["Pending", "Running"].includes(status.phase)))
+    throw new UserError("A restore is running", { remedy: "wait until it has finished" });
+}
+
+async function listDomains(pods: Pod[], node: string | undefined): Promise<Domain[]> {
+  const pod = podsOf(pods, "nova", /^compute/).find(({ spec }) => spec.nodeName === node);
+  if (!pod) throw new UserError("it has no nova-compute pod");
+  const domains = JSON.parse(await runScript(pod, "domains.py", "list")) as Omit<Domain, "pod">[];
+  return domains.map((domain) => ({ ...domain, pod }));
+}
+
+async function readRecords(pod: Pod, kind: Kind): Promise<{ ids: Set<string>; created: number }> {
+  const output = await runScript(pod, "records.py", kind);
+  const { ids, created } = JSON.parse(output) as { ids: string[]; created: number };
+  // Glance accepts IDs in upper case from users.
+  return { ids: new Set(ids.map((id) => id.toLowerCase())), created };
+}
+
+async function orphanedInstances(pods: Pod[], domains: Domain[]): Promise<Orphan[]> {
+  if (domains.length === 0) return [];
+  const records = await readRecords(runningPod(pods, "nova", "conductor"), "instance");
+  const whyKeep = ({ id, created, busy }: Domain): string | undefined => {
+    if (created === null) return "not created by this cloud's Nova";
+    if (created < records.created) return predates;
+    if (busy || domains.filter((other) => other.id === id).length > 1)
+      return "a migration or another job is in progress";
+    return undefined;
+  };
+  return domains
+    .filter(({ id }) => !records.ids.has(id))
+    .map((domain) => ({
+      kind: "instance",
+      id: domain.id,
+      location: `${domain.name} on node ${domain.pod.spec.nodeName}`,
+      keep: whyKeep(domain),
+      remove: () => runScript(domain.pod, "domains.py", "remove", domain.id),
+    }));
+}
+
+async function orphanedVolumes(pod: Pod, backend: string): Promise<Orphan[]> {
+  const directory = mountPath(pod, `volumes-${backend}`);
+  if (!directory) throw new UserError(external);
+  return orphanedFiles(pod, "volume", directory, `backend ${backend}`);
+}
+
+async function orphanedImages(pod: Pod, notInspected: string[]): Promise<Orphan[]> {
+  const configuration = await exec(pod, ["cat", "/etc/glance/glance-api.conf"]);
+  const [, stores = ""] = /^enabled_backends = (.*)$/m.exec(configuration) ?? [];
+  for (const store of stores.split(",").filter((store) => !store.endsWith(":file")))
+    notInspected.push(`Glance store ${store.split(":")[0]}: ${external}`);
+  const volume = mountPath(pod, "images");
+  return volume ? orphanedFiles(pod, "image", `${volume}/images`, "file store") : [];
+}
+
+async function orphanedFiles(pod: Pod, kind: Kind, directory: string, location: string): Promise<Orphan[]> {
+  const files = (...args: string[]) =>
+    runScript(pod, "files.py", directory, kind === "volume" ? "volume-" : "", ...args);
+  const stored = JSON.parse(await files("list")) as { id: string; modified: number }[];
+  const records = await readRecords(pod, kind);
+  return stored
+    .filter(({ id }) => !records.ids.has(id))
+    .map(({ id, modified }) => ({
+      kind,
+      id,
+      location,
+      keep: modified < records.created ? predates : undefined,
+      remove: () => files("remove", id),
+    }));
+}

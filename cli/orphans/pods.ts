@@ -1,0 +1,53 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { UserError } from "../../components/error";
+import { python } from "../../components/openstack/program";
+import { run } from "../../local/run";
+
+export interface Pod {
+  metadata: { name: string; labels: Record<string, string>; deletionTimestamp?: string };
+  spec: {
+    nodeName?: string;
+    containers: { name: string; volumeMounts?: { name: string; mountPath: string }[] }[];
+  };
+  status: { phase: string };
+}
+
+const namespace = "--namespace=openstack";
+
+export async function listPods(): Promise<Pod[]> {
+  const args = ["get", "pods", namespace, "--selector=app.kubernetes.io/part-of=genestack", "--output=json"];
+  return (JSON.parse(await run("kubectl", args, { timeout: 60 })) as { items: Pod[] }).items;
+}
+
+/** Also the name of the pod's main container. */
+export const componentOf = (pod: Pod): string => pod.metadata.labels["app.kubernetes.io/component"] ?? "";
+
+export const podsOf = (pods: Pod[], service: string, component: RegExp): Pod[] =>
+  pods.filter(
+    (pod) => pod.metadata.labels["app.kubernetes.io/name"] === service && component.test(componentOf(pod)),
+  );
+
+export function runningPod(pods: Pod[], service: string, component: string): Pod {
+  const pod = podsOf(pods, service, new RegExp(`^${component}$`)).find(
+    ({ metadata, status }) => status.phase === "Running" && !metadata.deletionTimestamp,
+  );
+  if (!pod) throw new UserError(`no pod of ${service}-${component} is running`);
+  return pod;
+}
+
+export const mountPath = (pod: Pod, volume: string): string | undefined =>
+  pod.spec.containers
+    .find(({ name }) => name === componentOf(pod))
+    ?.volumeMounts?.find(({ name }) => name === volume)?.mountPath;
+
+export const exec = (pod: Pod, command: string[], input?: string): Promise<string> =>
+  run(
+    "kubectl",
+    ["exec", namespace, pod.metadata.name, `--container=${componentOf(pod)}`, "--stdin", "--", ...command],
+    { input, timeout: 300 },
+  );
+
+/** Sends a script of this folder through stdin, so that it also runs in clouds that an earlier version deployed. */
+export const runScript = (pod: Pod, script: string, ...args: string[]): Promise<string> =>
+  exec(pod, [python, "-", ...args], readFileSync(join(__dirname, script), "utf8"));

@@ -1,0 +1,36 @@
+"""Prints the IDs that a service's database has, and when that database was created. Runs in a pod of the service.
+
+Deleted rows count: Nova reaps the domains of deleted instances itself, and an unmanaged volume is a deleted row.
+
+Usage: records.py instance|volume|image
+"""
+
+import calendar
+import json
+import os
+import sys
+
+import sqlalchemy
+
+# Kind: the variable with the database's URL, the query for IDs, and a table that gets rows at installation.
+DATABASES = {
+    # The API database covers all cells, and has the mapping before an instance is scheduled.
+    "instance": ("OS_API_DATABASE__CONNECTION", "SELECT instance_uuid FROM instance_mappings", "cell_mappings"),
+    # A migrated volume is stored under its _name_id.
+    "volume": ("OS_DATABASE__CONNECTION", "SELECT id FROM volumes UNION SELECT _name_id FROM volumes", "volume_types"),
+    "image": ("OS_DATABASE__CONNECTION", "SELECT id FROM images", "metadef_resource_types"),
+}
+
+
+def main(kind: str) -> None:
+    variable, query, first_table = DATABASES[kind]
+    with sqlalchemy.create_engine(os.environ[variable]).connect() as connection:
+        ids = [row[0] for row in connection.execute(sqlalchemy.text(query)) if row[0]]
+        created = connection.execute(sqlalchemy.text(f"SELECT MIN(created_at) FROM {first_table}")).scalar_one()
+    if created is None:
+        sys.exit(f"table {first_table} is empty, so the age of the database is unknown")
+    print(json.dumps({"ids": ids, "created": calendar.timegm(created.timetuple())}))
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
