@@ -21,9 +21,9 @@ export interface Deployed {
   kubeconfig?: string;
 }
 
-interface StoredResource {
+export interface StoredResource {
   type: string;
-  outputs: { binding?: Binding; kubeconfig?: unknown; metadata?: { name?: string; uid?: string } };
+  outputs?: { binding?: Binding; kubeconfig?: unknown; metadata?: { name?: string; uid?: string } };
 }
 
 /** The engine answers from the last checkpoint, with any backend. Undefined where the stack has no such cloud. */
@@ -37,8 +37,11 @@ export async function readDeployed(name: string): Promise<Deployed | undefined> 
 
 /** @param resources by URN */
 export function deployedIn(resources: Record<string, StoredResource>, name: string): Deployed | undefined {
-  const find = (type: string, name: string): StoredResource["outputs"] | undefined =>
-    Object.entries(resources).find(([urn]) => urn.endsWith(`${type}::${name}`))?.[1].outputs;
+  const find = (type: string, name: string): StoredResource["outputs"] => {
+    const [, resource] = Object.entries(resources).find(([urn]) => urn.endsWith(`${type}::${name}`)) ?? [];
+    // `pulumi stack export` omits empty outputs.
+    return resource && (resource.outputs ?? {});
+  };
   const cloud = find(cloudType, name);
   if (!cloud) return undefined;
   const kubeconfig = find("::pulumi:providers:kubernetes", defaultProviderName)?.kubeconfig;

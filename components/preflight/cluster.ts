@@ -4,7 +4,7 @@ import { type Kubectl, kubectlWith, NoCluster } from "../cluster/kubectl";
 import { namespacesOf } from "../namespace";
 import { readClusterDomains } from "./domain";
 import { type NetworkPlugin, networkPluginOf } from "./network-plugin";
-import { type Migration, migrationsOf } from "./tables";
+import { type Migration, migrationSelector, migrationsOf } from "./tables";
 
 /** What there is on a cluster before anything is applied to it. */
 export interface Cluster {
@@ -99,7 +99,7 @@ export async function readCluster(
     gateway ? readCertificates(kubectl) : {},
     apis.includes("cert-manager.io") ? readPending(kubectl) : {},
     backup.target?.type === "s3" ? keysIn(kubectl, backup.target.secret) : [],
-    items(kubectl, "jobs", "--namespace=openstack", `--selector=${migration}`).then(migrationsOf),
+    items(kubectl, "jobs", "--namespace=openstack", `--selector=${migrationSelector}`).then(migrationsOf),
     monitoring.enabled && apis.includes("monitoring.coreos.com")
       ? readPrometheusOperator(kubectl)
       : undefined,
@@ -127,9 +127,6 @@ export async function readCluster(
 
 /** Labels of its controller: deploy/charts/cert-manager/templates/deployment.yaml in its source. */
 const certManager = "app.kubernetes.io/name=cert-manager,app.kubernetes.io/component=controller";
-
-/** Labels of the Jobs that bring tables to a release. */
-const migration = "app.kubernetes.io/part-of=genestack,app.kubernetes.io/component=db-sync";
 
 const groupsIn = (answer: unknown) =>
   (answer as { groups: { name: string }[] }).groups.map(({ name }) => name);

@@ -9,16 +9,52 @@ import type { Finding } from "./finding";
 export interface Migration {
   service: string;
   release: string;
+  /** Of an unfinished migration, when its Job was created. */
   ended: string;
+  /** It failed or still runs, and may have changed a part of the schema. */
+  unfinished?: true;
 }
+
+/** Labels of the Jobs that migrate a database schema. Nova migrates its API database first. */
+export const migrationSelector =
+  "app.kubernetes.io/part-of=genestack,app.kubernetes.io/component in (db-sync,api-db-sync)";
+
+export const serviceOfJob = ({ metadata }: KubeObject): string => metadata.labels!["app.kubernetes.io/name"]!;
+
+/** Undefined where the image's tag does not say. */
+export const releaseOfJob = ({ spec }: KubeObject): string | undefined =>
+  /:(20\d\d\.[12])(?!\d)/.exec(spec.template.spec.containers[0].image)?.[1];
+
+/** False while its pod waits for a node or an image. `genestack rollback` suspends only Jobs that have started. */
+export const hasStarted = ({ spec, status }: KubeObject): boolean =>
+  Boolean(status?.completionTime || status?.ready || status?.failed || spec.suspend);
+
+const componentOf = ({ metadata }: KubeObject): string | undefined =>
+  metadata.labels?.["app.kubernetes.io/component"];
+const createdAt = ({ metadata }: KubeObject): string => String(metadata.creationTimestamp);
+
+/** A Job that a killed update left behind says nothing once a later run of the same migration has succeeded. */
+const isSuperseded = (job: KubeObject, jobs: KubeObject[]): boolean =>
+  jobs.some(
+    (other) =>
+      serviceOfJob(other) === serviceOfJob(job) &&
+      componentOf(other) === componentOf(job) &&
+      other.status?.completionTime &&
+      createdAt(other) > createdAt(job),
+  );
 
 /** What the Jobs of a cloud have done, as far as their images say of which release they are. */
 export const migrationsOf = (jobs: KubeObject[]): Migration[] =>
-  jobs.flatMap(({ metadata: { labels = {} }, spec, status }) => {
-    const [, release] = /:(20\d\d\.[12])(?!\d)/.exec(spec.template.spec.containers[0].image) ?? [];
-    if (release === undefined || status?.completionTime === undefined) return [];
-    const ended = status.completionTime.replace(/[-:]/g, "");
-    return [{ service: labels["app.kubernetes.io/name"]!, release, ended }];
+  jobs.flatMap((job): Migration[] => {
+    const release = releaseOfJob(job);
+    if (release === undefined || !hasStarted(job) || isSuperseded(job, jobs)) return [];
+    const completed: string | undefined = job.status?.completionTime;
+    const migration = {
+      service: serviceOfJob(job),
+      release,
+      ended: (completed ?? createdAt(job)).replace(/[-:]/g, ""),
+    };
+    return [completed ? migration : { ...migration, unfinished: true }];
   });
 
 /** Tables do not go back, and an older release's migration would fail again and again. */
@@ -43,8 +79,10 @@ export function checkTables(migrations: Migration[], settings: Settings): Findin
 /** Migrations of data, and messages that older programs read, are kept for a year of releases only. */
 export const checkUpgradePaths = (migrations: Migration[], settings: Settings): Finding[] =>
   settings.services.flatMap((service) => {
-    const running = migrations
-      .flatMap((one) => (one.service === service ? one.release : []))
+    const own = migrations.filter((one) => one.service === service);
+    const running = own
+      .map(({ release }) => release)
+      .filter((release) => !own.some((one) => one.release === release && one.unfinished))
       .sort()
       .at(-1);
     const skipped = running && skippedRelease(service, running, releaseOf(settings, service));
