@@ -1,5 +1,5 @@
 import type { Command } from "./command";
-import type { RestorePoint } from "./restore-points";
+import type { Listed } from "./restore-points";
 
 /** Loaded when it is called, for the sake of the others' start. */
 export const backup: Command = {
@@ -31,7 +31,9 @@ export const backup: Command = {
 };
 
 /** In one line: name, size on the server, reason, and how far its log leads. */
-export function textOf({ name, why, databases, until }: RestorePoint): string {
+export function textOf(backup: Listed): string {
+  if ("unreadable" in backup) return `${backup.name}  unreadable: ${backup.unreadable}`;
+  const { name, why, databases, until } = backup;
   const bytes = Object.values(databases).reduce((sum, size) => sum + size, 0);
   return `${name}  ${(bytes / 1e6).toFixed(0).padStart(6)} MB in ${Object.keys(databases).length} databases, ${why}${until ? `, which ends at ${until}` : ""}`;
 }

@@ -16,6 +16,13 @@ export interface Command {
 /** It was not called correctly: exit code 2. */
 export class UsageError extends UserError {}
 
+/** The user pressed Ctrl-C: exit code 130. */
+export class Interrupted extends UserError {}
+
+/** Help for `--stack NAME`. */
+export const stackHelp =
+  "NAME or ORG/PROJECT/NAME; default: base if it has resources, else the selected stack";
+
 /** Runs the command that the arguments name, or prints help. `name` is how it was called. */
 export async function runOneOf(name: string, command: Command, args: string[]): Promise<number> {
   const [first, ...rest] = args;

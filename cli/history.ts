@@ -1,4 +1,4 @@
-import type { Command } from "./command";
+import { type Command, stackHelp } from "./command";
 import type { Changes, Update } from "./updates";
 
 /** Loaded when it is called, for the sake of the others' start. */
@@ -6,12 +6,12 @@ export const history: Command = {
   summary: "list the updates of a stack: when, what was deployed, and what it changed",
   help: `usage: genestack history [--stack NAME] [--last COUNT] [--json]
   Reads the history that Pulumi keeps with the stack's state; the newest update is first.
-  --stack NAME  default: base
+  --stack NAME  ${stackHelp}
   --last COUNT  only so many; default: all
   --json        for programs, with each setting and release that changed`,
   run: async (args) => {
     const { parse, printJson, UsageError } = await import("./command");
-    const { stackFolder, stackOption } = await import("./images/stack");
+    const { chooseStack, stackFolder, stackOption } = await import("./stack");
     const { readUpdates } = await import("./updates");
     const { values } = parse(args, {
       ...stackOption,
@@ -20,10 +20,11 @@ export const history: Command = {
     });
     if (values.last !== undefined && !/^[1-9]\d*$/.test(values.last))
       throw new UsageError(`--last ${values.last} is no number of updates`, { remedy: "--last 5" });
-    const updates = await readUpdates(values.stack, stackFolder());
+    const stack = await chooseStack(values.stack);
+    const updates = await readUpdates(stack, stackFolder());
     const shown = updates.slice(0, values.last === undefined ? undefined : Number(values.last));
     if (values.json) printJson(shown);
-    else console.log(shown.map(textOf).join("\n\n") || `The stack ${values.stack} has no updates yet.`);
+    else console.log(shown.map(textOf).join("\n\n") || `The stack ${stack} has no updates yet.`);
     return 0;
   },
 };

@@ -1,6 +1,6 @@
-import type { Command } from "./command";
+import { type Command, stackHelp } from "./command";
 
-const stack = "--stack NAME  whose images: that of Pulumi.NAME.yaml; default: base";
+const stack = `--stack NAME  ${stackHelp}`;
 const json = "--json        for programs";
 const insecure =
   "--insecure    speak plain HTTP to the registry, or do not check its certificate; on the loopback it may anyway";

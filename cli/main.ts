@@ -1,8 +1,8 @@
 import { messageOf, UserError } from "../components/error";
-import { runOneOf, UsageError } from "./command";
+import { Interrupted, runOneOf, UsageError } from "./command";
 import { genestack } from "./commands";
 
-/** 0: done; 1: it found mistakes, or something is wrong; 2: it was not called correctly. */
+/** 0: done; 1: it found mistakes, or something is wrong; 2: it was not called correctly; 130: interrupted. */
 async function main(args: string[]): Promise<void> {
   try {
     process.exitCode = await runOneOf("genestack", genestack, args);
@@ -11,7 +11,7 @@ async function main(args: string[]): Promise<void> {
     console.error(
       `error: ${known ? thrown.message : thrown instanceof Error ? thrown.stack : messageOf(thrown)}`,
     );
-    process.exitCode = thrown instanceof UsageError ? 2 : 1;
+    process.exitCode = thrown instanceof Interrupted ? 130 : thrown instanceof UsageError ? 2 : 1;
   }
 }
 

@@ -19,6 +19,17 @@ export interface RestorePoint {
   until?: string;
 }
 
+/** An unreadable backup is damaged, or was encrypted with another key. */
+export type Listed = RestorePoint | { name: string; unreadable: string };
+
+export const isReadable = (backup: Listed): backup is RestorePoint => !("unreadable" in backup);
+
+class JobFailed extends UserError {
+  constructor(readonly output: string) {
+    super("the Job has failed", { why: output });
+  }
+}
+
 const namespace = "openstack";
 
 /** The CronJob that makes restore points, or tries the newest one; undefined where there is no cloud that has it. */
@@ -57,23 +68,36 @@ export function makeRestorePoint(schedule: CronJob): Promise<string> {
 export const tryRestorePoint = (schedule: CronJob): Promise<string> => runJob(schedule, () => {});
 
 /** All restore points, the newest first. */
-export async function restorePoints(schedule: CronJob): Promise<RestorePoint[]> {
-  const lines = await runJob(schedule, (pod) => {
+export async function restorePoints(schedule: CronJob): Promise<Listed[]> {
+  const output = await runJob(schedule, (pod) => {
     const [container] = pod.containers;
     const [python, program] = container.command;
     container.command = [python!, program!, "list"];
     delete pod.initContainers;
-  });
-  return lines
+  }).catch(partialList);
+  return output
     .split("\n")
-    .filter((line) => line !== "")
-    .map((line) => JSON.parse(line) as RestorePoint);
+    .filter(isEntry)
+    .map((line) => JSON.parse(line) as Listed);
+}
+
+const isEntry = (line: string): boolean => line.startsWith("{");
+
+/** In clouds that earlier versions deployed, the listing ends at the first unreadable backup. */
+function partialList(error: unknown): string {
+  if (!(error instanceof JobFailed)) throw error;
+  const lines = error.output.split("\n");
+  if (!lines.some(isEntry)) throw error;
+  console.error(
+    `warning: older backups are not listed: ${lines.filter((line) => !isEntry(line)).join("\n")}`,
+  );
+  return error.output;
 }
 
 /** What a cloud loses that gets the data of a moment, or only that of some services. */
 export async function lossSince(schedule: CronJob, moment: string, services?: string[]): Promise<string> {
   const where = services ? ` in the databases of ${services.join(", ")}` : "";
-  const loss = `What was written${where} after ${moment} goes, after it has been saved.`;
+  const loss = `All changes${where} after ${moment} will be lost. A backup is taken first.`;
   const rows = await runJob(schedule, (pod) => {
     const dump = pod.initContainers!.find(({ command }) => command[1]?.endsWith("/dump-databases.sh"))!;
     const [bash, script, , ...server] = dump.command;
@@ -114,7 +138,7 @@ async function runJob(schedule: CronJob, change: (pod: PodSpec) => void): Promis
     const all = ["logs", "--namespace", namespace, job, "--all-containers", "--tail=-1"];
     const { stdout, stderr } = await attempt("kubectl", all, { timeout: 60 });
     if (isDone) return stdout;
-    throw new UserError("the Job has failed", { why: (stdout || stderr).trim() });
+    throw new JobFailed((stdout || stderr).trim());
   } finally {
     const remove = ["delete", "--namespace", namespace, job, "--wait=false"];
     await attempt("kubectl", remove, { timeout: 60 });

@@ -81,7 +81,7 @@ export function updatesOf(records: PulumiUpdate[], defaults: ReleasesOf): Update
       ...{ number: numberOf(records, index), kind, start: startTime, result },
       objects: Object.fromEntries(objects),
       ...{ commit, author: environment["git.author"], dirty: environment["git.dirty"] === "true" },
-      known: { settings, releases: releasesOf(settings, commit ? defaults(commit) : {}) },
+      known: { settings, releases: releasesIn(record, defaults) },
     };
   });
   return all.map(({ known, ...update }, index) => {
@@ -121,16 +121,18 @@ function leaves(path: string, value: unknown): [path: string, value: string][] {
   return [[path, typeof value === "string" ? value : JSON.stringify(value ?? null)]];
 }
 
-/** Of the services that settings name, and of all where they name none. */
-function releasesOf(
-  settings: Record<string, string>,
-  defaults: Record<string, string>,
-): Record<string, string> {
+/** The releases of an update's services: those that its settings name, and the defaults of its commit if that is known. */
+export function releasesIn(record: PulumiUpdate, defaults: ReleasesOf): Record<string, string> {
+  const settings = settingsOf(record);
+  const commit = record.environment["git.head"];
+  const releases = { ...(commit ? defaults(commit) : {}) };
+  for (const [path, release] of Object.entries(settings)) {
+    const [, service] = /^genestack:(\w+)\.release$/.exec(path) ?? [];
+    if (service) releases[service] = release;
+  }
   const services = JSON.parse(settings["genestack:services"] ?? "null") as string[] | null;
   return Object.fromEntries(
-    Object.entries(defaults)
-      .filter(([service]) => !services || services.includes(service))
-      .map(([service, release]) => [service, settings[`genestack:${service}.release`] ?? release]),
+    Object.entries(releases).filter(([service]) => !services || services.includes(service)),
   );
 }
 

@@ -1,16 +1,17 @@
 import { newestRelease } from "../releases/maintenance";
 import { type UpgradeStep, upgradeSteps } from "../releases/upgrades";
-import { type Command, parse, UsageError } from "./command";
+import { type Command, parse, stackHelp, UsageError } from "./command";
 
 /** Loaded when it is called, for the sake of the others' start. */
 export const upgrade: Command = {
   summary: "list the steps to a newer release of OpenStack, each with what it means",
   help: `usage: genestack upgrade RELEASE [--stack NAME] [--no-plans]
   The changes of the stack's file that bring all services to a release, in their order. Changes nothing, and needs no cluster.
-  --stack NAME  that of Pulumi.NAME.yaml; default: base
+  --stack NAME  ${stackHelp}
   --no-plans    the steps alone, without a preview for each`,
   run: async (args) => {
-    const { settingsOf, stackFolder, stackOption } = await import("./images/stack");
+    const { settingsOf } = await import("./images/stack");
+    const { chooseStack, shortName, stackFolder, stackOption } = await import("./stack");
     const { releaseOf } = await import("../settings/images");
     const { values, positionals } = parse(args, { ...stackOption, "no-plans": { type: "boolean" } });
     const target = positionals.join(" ");
@@ -18,15 +19,16 @@ export const upgrade: Command = {
       throw new UsageError(`"${target}" is no known release`, {
         remedy: `one such as 2025.1, up to ${newestRelease}`,
       });
-    const settings = await settingsOf(values.stack);
+    const stack = shortName(await chooseStack(values.stack));
+    const settings = await settingsOf(stack);
     const today = Object.fromEntries(
       settings.services.map((service) => [service, releaseOf(settings, service)]),
     );
     const steps = upgradeSteps(today, target);
     if (steps.length === 0) console.log(`All services have ${target} or a newer release.`);
-    const plans = values["no-plans"] ? undefined : plansOf(stackFolder(), values.stack, steps);
+    const plans = values["no-plans"] ? undefined : plansOf(stackFolder(), stack, steps);
     for (const [index, { services, release }] of steps.entries()) {
-      console.log(`Step ${index + 1} of ${steps.length}, in Pulumi.${values.stack}.yaml, then pulumi up:`);
+      console.log(`Step ${index + 1} of ${steps.length}, in Pulumi.${stack}.yaml, then pulumi up:`);
       for (const service of services) {
         const image = settings[service].image
           ? `  # and an image of that release for ${settings[service].image}`

@@ -1,4 +1,4 @@
-import { type Command, parse, printJson } from "./command";
+import { type Command, parse, printJson, stackHelp } from "./command";
 
 /** Loaded when it is called, for the sake of the others' start. */
 export const versions: Command = {
@@ -6,12 +6,13 @@ export const versions: Command = {
   help: `usage: genestack versions [--stack NAME] [--packages] [--json]
   Compares the pods of the cloud that KUBECONFIG names with the releases and images of the stack. It reads pods, and nothing
   else.
-  --stack NAME  that of Pulumi.NAME.yaml; default: base
+  --stack NAME  ${stackHelp}
   --packages    look into a pod of each service and server for the version of its package; needs the right to run commands there
   --json        for programs
 exit code: 0 where all runs as declared, otherwise 1`,
   run: async (args) => {
-    const { settingsOf, stackOption } = await import("./images/stack");
+    const { settingsOf } = await import("./images/stack");
+    const { chooseStack, stackOption } = await import("./stack");
     const { values } = parse(args, {
       ...stackOption,
       packages: { type: "boolean", default: false },
@@ -20,7 +21,7 @@ exit code: 0 where all runs as declared, otherwise 1`,
     const { readPods } = await import("./versions/pods");
     const { componentsOf, reportOf } = await import("./versions/components");
     const { packageOf } = await import("./versions/packages");
-    const settings = await settingsOf(values.stack);
+    const settings = await settingsOf(await chooseStack(values.stack));
     const components = componentsOf(settings, await readPods(settings));
     const found = await Promise.all(
       components.map(async (component) => ({

@@ -6,7 +6,8 @@ import { project } from "../../local/paths";
 import { preflight } from "../../local/preflight";
 import { run } from "../../local/run";
 import { parse, printJson } from "../command";
-import { buildable, nameIn, originsOf, settingsOf, stackOption } from "./stack";
+import { chooseStack, stackOption } from "../stack";
+import { buildable, nameIn, originsOf, settingsOf } from "./stack";
 
 /** An image as a file. */
 export interface BuiltImage {
@@ -20,7 +21,9 @@ export const allOption = { all: { type: "boolean", default: false } } as const;
 
 export async function build(args: string[]): Promise<number> {
   const { values } = parse(args, { ...stackOption, ...allOption, json: { type: "boolean" } });
-  const images = await buildNamed(values.all ? buildable : originsOf(await settingsOf(values.stack)).built);
+  const images = await buildNamed(
+    values.all ? buildable : originsOf(await settingsOf(await chooseStack(values.stack))).built,
+  );
   if (values.json) printJson(images);
   else for (const { name, archive } of images) console.log(`${name}  ${archive}`);
   return 0;

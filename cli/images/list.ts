@@ -3,7 +3,8 @@ import { publishedAs } from "../../releases/images";
 import { imagesOf } from "../../settings/images";
 import type { Settings } from "../../settings/schema";
 import { parse, printJson } from "../command";
-import { buildable, nameIn, settingsOf, stackOption } from "./stack";
+import { chooseStack, stackOption } from "../stack";
+import { buildable, nameIn, settingsOf } from "./stack";
 
 /** An image that a stack runs. */
 export interface StackImage {
@@ -16,7 +17,7 @@ export interface StackImage {
 
 export async function list(args: string[]): Promise<number> {
   const { values } = parse(args, { ...stackOption, json: { type: "boolean" } });
-  const found = stackImages(await settingsOf(values.stack));
+  const found = stackImages(await settingsOf(await chooseStack(values.stack)));
   if (values.json) printJson(found);
   else {
     const rows = found.map(({ reference, source, digest = "-" }) => [reference, source, digest]);

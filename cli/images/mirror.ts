@@ -1,13 +1,14 @@
 import { UserError } from "../../components/error";
 import { copyImage, installSkopeo, type Manifest, manifestOf } from "../../local/images/skopeo";
 import { parse } from "../command";
+import { chooseStack, stackOption } from "../stack";
 import { insecureOption, registryOf } from "./registry";
-import { originsOf, settingsOf, stackOption } from "./stack";
+import { originsOf, settingsOf } from "./stack";
 
 export async function mirror(args: string[]): Promise<number> {
   const { positionals, values } = parse(args, { ...stackOption, ...insecureOption });
   const registry = registryOf(positionals);
-  const { published } = originsOf(await settingsOf(values.stack));
+  const { published } = originsOf(await settingsOf(await chooseStack(values.stack)));
   if (published.length === 0) {
     console.log(`All images of the stack ${values.stack} are built here: genestack images push ${registry}`);
     return 0;

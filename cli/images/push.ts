@@ -1,12 +1,14 @@
 import { copyImage, installSkopeo, manifestOf } from "../../local/images/skopeo";
 import { parse } from "../command";
+import { chooseStack, shortName, stackOption } from "../stack";
 import { allOption, buildNamed, type BuiltImage } from "./build";
 import { insecureOption, registryOf } from "./registry";
-import { buildable, originsOf, settingsOf, stackOption } from "./stack";
+import { buildable, originsOf, settingsOf } from "./stack";
 
 export async function push(args: string[]): Promise<number> {
   const { positionals, values } = parse(args, { ...stackOption, ...allOption, ...insecureOption });
-  const { stack, all, insecure } = values;
+  const { all, insecure } = values;
+  const stack = await chooseStack(values.stack);
   const registry = registryOf(positionals);
   const { built, published } = originsOf(await settingsOf(stack));
   const names = all ? buildable : built;
@@ -35,6 +37,6 @@ export function afterPush(registry: string, stack: string, lacking: string[]): s
   const mirror = `The registry lacks ${lacking.join(", ")}, which this project does not build. Copy what is published:
   genestack images mirror ${registry} --stack ${stack}`;
   return `
-Use the images, in Pulumi.${stack}.yaml:
+Use the images, in Pulumi.${shortName(stack)}.yaml:
   genestack:imageRegistry: ${registry}${lacking.length > 0 ? `\n\n${mirror}` : ""}`;
 }

@@ -1,32 +1,14 @@
-import { existsSync, readdirSync } from "node:fs";
-import { join } from "node:path";
-import { didYouMean } from "../../components/nearest";
 import { imagesToBuild } from "../../local/images";
 import { debianImages, pause, programImages, registry } from "../../local/images/definitions";
-import { project } from "../../local/paths";
 import { publishedAs } from "../../releases/images";
 import { imagesOf } from "../../settings/images";
 import { overlaid, overlayOf } from "../../settings/overlay";
 import type { Settings } from "../../settings/schema";
-import { UsageError } from "../command";
+import { shortName, stackFile } from "../stack";
 
-/** For `parse`: the stack whose images are meant. */
-export const stackOption = { stack: { type: "string", default: "base" } } as const;
-
-/** Where the stack files are: in the checkout, or where a program of one's own has its own. */
-export const stackFolder = () => (existsSync(join(project, "Pulumi.yaml")) ? project : process.cwd());
-
-/** The settings in a stack's file, as far as they decide on images. */
-export async function settingsOf(stack: string): Promise<Settings> {
-  const stacks = readdirSync(stackFolder()).flatMap((name) => /^Pulumi\.(.+)\.yaml$/.exec(name)?.[1] ?? []);
-  if (!stacks.includes(stack))
-    throw new UsageError(`there is no stack "${stack}"${didYouMean(stack, stacks)}`, {
-      remedy: [
-        ...(stacks.length > 0 ? [`one of ${stacks.join(", ")}`] : []),
-        `write Pulumi.${stack}.yaml`,
-      ].join(", or "),
-    });
-  const config = overlaid(overlaid({}, join(stackFolder(), `Pulumi.${stack}.yaml`)), overlayOf(stack));
+/** The settings in a stack's file, or in a draft of it, except the encrypted ones. */
+export async function settingsOf(stack: string, file = stackFile(stack)): Promise<Settings> {
+  const config = overlaid(overlaid({}, file), overlayOf(shortName(stack)));
   const { readSettings } = await import("../../settings/read");
   return readSettings(readableConfig(config));
 }

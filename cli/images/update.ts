@@ -8,9 +8,10 @@ import { step } from "../../local/progress";
 import digestsFile from "../../releases/digests.json";
 import { imagesOf } from "../../settings/images";
 import { parse } from "../command";
+import { chooseStack, stackOption } from "../stack";
 import { publishedManifest } from "./mirror";
 import { insecureOption } from "./registry";
-import { nameIn, settingsOf, stackOption } from "./stack";
+import { nameIn, settingsOf } from "./stack";
 
 /** Reference without digest -> digest. */
 type Digests = Record<string, string>;
@@ -20,7 +21,8 @@ const recorded: Digests = digestsFile;
 
 export async function update(args: string[]): Promise<number> {
   const { values } = parse(args, { ...stackOption, ...insecureOption });
-  const { stack, insecure } = values;
+  const { insecure } = values;
+  const stack = await chooseStack(values.stack);
   const settings = await settingsOf(stack);
   const references = referencesToPin(imagesOf(settings), recorded);
   if (references.length === 0)

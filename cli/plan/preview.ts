@@ -131,7 +131,7 @@ async function preview(
 }
 
 /** What the program said, without Pulumi's lines around it. */
-function errorsIn(json: string): string {
+export function errorsIn(json: string): string {
   try {
     const { diagnostics = [] } = JSON.parse(json) as {
       diagnostics?: { severity: string; message: string }[];

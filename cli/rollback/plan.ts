@@ -1,45 +1,62 @@
+import type { KubeObject } from "../../components/chart/object";
 import { UserError } from "../../components/error";
+import { migrationsOf, releaseOfJob, serviceOfJob } from "../../components/preflight/tables";
 import { tablesOf } from "../../releases/tables";
 import type { RestorePoint } from "../restore-points";
-import { type Changes, type PulumiUpdate, type ReleasesOf, updatesOf } from "../updates";
 
-/** What returns with an earlier update. */
-export interface Plan {
-  /** From today's to those of then. */
-  settings: Changes;
-  releases: Changes;
-  /** Whose data takes the place of today's, where older programs are to read it. */
-  point?: RestorePoint;
+/** Release by service. */
+export type Releases = Record<string, string>;
+
+/** A database that the release to return to cannot read. */
+export interface NewerSchema {
+  service: string;
+  /** The schema that the release needs. */
+  wanted: string;
+  /** When a migration changed it, if the cluster says so: 20261222T093000Z. */
+  since?: string;
+}
+
+const isNewer = (service: string, release: string | undefined, wanted: Releases): boolean =>
+  release !== undefined &&
+  service in wanted &&
+  tablesOf(service, release) > tablesOf(service, wanted[service]!);
+
+/** Migration Jobs of schemas that the wanted releases cannot read. */
+export const newerJobsOf = (jobs: KubeObject[], wanted: Releases): KubeObject[] =>
+  jobs.filter((job) => isNewer(serviceOfJob(job), releaseOfJob(job), wanted));
+
+/**
+ * Reads the schema versions from the cluster's migration Jobs, including those that failed or still run.
+ *
+ * @param recorded releases of the applied updates, for services whose Jobs are missing or have no release in their image tag
+ */
+export function newerSchemas(wanted: Releases, jobs: KubeObject[], recorded: Releases[]): NewerSchema[] {
+  return Object.entries(wanted).flatMap(([service, release]) => {
+    const own = jobs.filter((job) => serviceOfJob(job) === service);
+    const isKnown = own.length > 0 && own.every((job) => releaseOfJob(job) !== undefined);
+    const [since] = migrationsOf(own)
+      .filter((migration) => isNewer(service, migration.release, wanted))
+      .map(({ ended }) => ended)
+      .sort();
+    const isRecorded = !isKnown && recorded.some((releases) => isNewer(service, releases[service], wanted));
+    return since !== undefined || isRecorded ? [{ service, wanted: tablesOf(service, release), since }] : [];
+  });
 }
 
 /**
- * Plans the way from the last update back to an earlier one.
+ * The newest backup with the wanted schemas. After a rollback that failed, later backups carry the older release's label over
+ * the migrated data, so only those from before the migration count.
  *
- * @param restorePoints lists them, the newest first
+ * @param backups newest first
  */
-export async function planWay(
-  { from, to }: { from: PulumiUpdate; to: PulumiUpdate },
-  defaults: ReleasesOf,
-  restorePoints: () => Promise<RestorePoint[]>,
-): Promise<Plan> {
-  const { settings, releases } = updatesOf([to, from], defaults)[0]!;
-  const older = Object.entries(releases).flatMap(([service, [now, then]]) => {
-    const tables = then && tablesOf(service, then);
-    return now && tables && tables < tablesOf(service, now) ? [{ service, tables }] : [];
-  });
-  // What brings other data stays as it is, or is set anew.
-  const own = Object.entries(settings).filter(([path]) => !path.startsWith("genestack:restore"));
-  const plan = { settings: Object.fromEntries(own), releases };
-  if (older.length === 0) return plan;
-  // Tables change for good, and what a newer release has made of them no older one knows.
-  const points = await restorePoints();
-  const point = points.find(({ releases }) =>
-    older.every(({ service, tables }) => releases[service] === tables),
+export function backupBefore(schemas: NewerSchema[], backups: RestorePoint[]): RestorePoint {
+  const found = backups.find(({ name, releases }) =>
+    schemas.every(({ service, wanted, since = name }) => releases[service] === wanted && name <= since),
   );
-  if (point) return { ...plan, point };
-  const wanted = older.map(({ service, tables }) => `${service} ${tables}`).join(" and ");
-  throw new UserError(`no restore point has tables of ${wanted}`, {
-    why: "older releases cannot read those of today",
+  if (found) return found;
+  const wanted = schemas.map(({ service, wanted }) => `${service} ${wanted}`).join(" and ");
+  throw new UserError(`no readable backup has the database schema of ${wanted}`, {
+    why: "older releases cannot read the current one",
     remedy: "choose a later update: genestack history",
   });
 }

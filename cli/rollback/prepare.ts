@@ -1,80 +1,130 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { KubeObject } from "../../components/chart/object";
 import { UserError } from "../../components/error";
-import { attempt } from "../../local/run";
-import { textOf as textOfPoint } from "../backup";
+import { attempt, type RunResult } from "../../local/run";
+import { releaseOf } from "../../settings/images";
+import { textOf } from "../backup";
 import { linesOf, minuteOf } from "../history";
-import { findSchedule, lossSince, restorePoints } from "../restore-points";
-import { type PulumiUpdate, readRecords, recordOf, releasesAt } from "../updates";
-import { planWay } from "./plan";
-import { defaultsIn, undeployed, withSettingsOf } from "./stack-file";
+import { settingsOf } from "../images/stack";
+import { findSchedule, isReadable, lossSince, noBackups, restorePoints } from "../restore-points";
+import { stackFolder } from "../stack";
+import { appliedUpdates, editedSettings, isUnfinished } from "../update/history";
+import { withDraft, withRestore } from "../update/stack-file";
+import type { Target } from "../update/target";
+import { type PulumiUpdate, recordOf, releasesAt, releasesIn, updatesOf } from "../updates";
+import { readMigrationJobs } from "./migrations";
+import { backupBefore, type NewerSchema, newerJobsOf, newerSchemas, type Releases } from "./plan";
+import { configIn, defaultsIn, encryptedSettings, isOwnSetting, withSettingsOf } from "./stack-file";
 
-/** What a rollback will do, and how to begin it. */
 export interface Rollback {
+  /** What it does, for the user. */
   text: string;
-  /** Puts the settings into the stack's file. */
-  write: () => void;
-  /** Name of the restore point whose data returns. */
-  point?: string;
+  edit: (file: string) => string;
+  /** The stack file of the last update, where its preview should be empty. */
+  baseline?: string;
+  /** Migration Jobs of the releases to leave. */
+  newerJobs: KubeObject[];
 }
 
-/** Finds out what returns with an update; refuses what cannot be done before anything is touched. */
-export async function prepareRollback(stack: string, folder: string, number: number): Promise<Rollback> {
-  const records = await readRecords(stack, folder);
-  const from = records.find(({ kind, result }) => kind === "update" && result === "succeeded");
-  const to = recordOf(records, number);
-  if (!from || to?.kind !== "update" || to.result !== "succeeded")
-    throw new UserError(`update ${number} of the stack ${stack} is none that has succeeded`, {
-      remedy: `choose another one: genestack history --stack ${stack}`,
-    });
-  const path = join(folder, `Pulumi.${stack}.yaml`);
-  const file = readFileSync(path, "utf8");
-  await refuseLoss(path, folder, undeployed(file, from));
-  await refuseOtherProgram(to, folder);
-  const schedule = await findSchedule();
-  const plan = await planWay({ from, to }, await releasesAt([from, to], folder), async () =>
-    schedule ? restorePoints(schedule) : [],
-  );
-  const defaults = defaultsIn(readFileSync(join(folder, "Pulumi.yaml"), "utf8"));
+/** Plans the return to an update, and refuses what cannot be done. Changes nothing. */
+export async function prepareRollback(target: Target, number: number): Promise<Rollback> {
+  const to = updateToReturnTo(target, number);
+  await refuseOtherProgram(to);
+  const file = readFileSync(target.file, "utf8");
+  const defaults = defaultsIn(readFileSync(join(stackFolder(), "Pulumi.yaml"), "utf8"));
+  const edited = withSettingsOf(file, to, defaults);
+  const wanted = await releasesOfDraft(target.stack, edited);
+
+  const applied = appliedUpdates(target);
+  const last = applied[0]!;
+  const defaultReleases = await releasesAt([...applied, to], stackFolder());
+  const jobs = await readMigrationJobs();
+  const newerJobs = newerJobsOf(jobs, wanted);
+  const wasKilled = target.state?.hasPendingOperations === true;
+  await refuseLoss(target.file, editedSettings(target, file));
+  const from = wasKilled ? { ...last, config: { ...last.config, ...configIn(file) } } : last;
+  const recorded = [from, ...applied].map((update) => releasesIn(update, defaultReleases));
+  const data = await planData(newerSchemas(wanted, jobs, recorded));
+
+  const { settings, releases } = updatesOf([to, from], defaultReleases)[0]!;
+  const changed = Object.entries(settings).filter(([path]) => isOwnSetting(path));
+  const isSettled = !isUnfinished(target) && (await compareProgram(last)).code === 0;
   return {
     text: [
       `Back to update ${number} of ${minuteOf(to.startTime)}:`,
-      ...linesOf("release of ", plan.releases),
-      ...linesOf("", plan.settings),
-      plan.point
-        ? `data of ${textOfPoint(plan.point)}\n  ${await lossSince(schedule!, plan.point.name)}`
-        : "data stays as it is",
+      ...linesOf("release of ", releases),
+      ...linesOf("", Object.fromEntries(changed)),
+      ...encryptedSettings(to).map(
+        (key) => `${key} keeps its current value: the history hides encrypted settings`,
+      ),
+      data?.text ?? "data stays as it is",
     ].join("\n  "),
-    write: () => writeFileSync(path, withSettingsOf(file, to, defaults)),
-    point: plan.point?.name,
+    edit: () => (data ? withRestore(edited, data.backup) : edited),
+    baseline: isSettled ? withSettingsOf(file, last, defaults) : undefined,
+    newerJobs,
   };
 }
 
-/** Settings that were neither deployed nor committed would be gone. */
-async function refuseLoss(path: string, folder: string, keys: string[]): Promise<void> {
+function updateToReturnTo({ stack, context, history, moves }: Target, number: number): PulumiUpdate {
+  if (moves)
+    throw new UserError(`cluster "${context}" does not have the cloud of stack "${stack}"`, {
+      remedy: "check KUBECONFIG. If the cluster was lost, run `genestack restore latest`",
+    });
+  const update = recordOf(history, number);
+  if (update?.kind === "update" && update.result === "succeeded") return update;
+  throw new UserError(`update ${number} of stack "${stack}" failed or does not exist`, {
+    remedy: `choose another one: genestack history --stack ${stack}`,
+  });
+}
+
+/** The releases that this checkout deploys for a stack file, overlay included. */
+async function releasesOfDraft(stack: string, text: string): Promise<Releases> {
+  const settings = await withDraft(text, (path) => settingsOf(stack, path));
+  return Object.fromEntries(settings.services.map((service) => [service, releaseOf(settings, service)]));
+}
+
+async function planData(schemas: NewerSchema[]): Promise<{ backup: string; text: string } | undefined> {
+  if (schemas.length === 0) return undefined;
+  const schedule = await findSchedule();
+  if (!schedule) throw noBackups();
+  const backup = backupBefore(schemas, (await restorePoints(schedule)).filter(isReadable));
+  return {
+    backup: backup.name,
+    text: `data of ${textOf(backup)}\n  ${await lossSince(schedule, backup.name)}`,
+  };
+}
+
+/** Settings that were neither deployed nor committed would be lost. */
+async function refuseLoss(path: string, keys: string[]): Promise<void> {
   if (keys.length === 0) return;
-  const { stdout } = await attempt("git", ["status", "--porcelain", "--", path], { cwd: folder });
+  const { stdout } = await attempt("git", ["status", "--porcelain", "--", path], { cwd: stackFolder() });
   if (stdout.trim() !== "")
     throw new UserError(`${path} has settings that are in no commit and in no update`, {
       why: keys.join(", "),
-      remedy: "commit them, or take them away",
+      remedy: "commit or remove them",
     });
 }
 
-/** The program of the checkout is what makes the cloud, whatever the settings say. */
-async function refuseOtherProgram({ environment }: PulumiUpdate, folder: string): Promise<void> {
+/** Exit code 0 where the checkout has the program of an update, or that is not recorded; 1 where it has another. */
+async function compareProgram({ environment }: PulumiUpdate): Promise<Omit<RunResult, "stdout">> {
   const commit = environment["git.head"];
-  if (commit === undefined) return;
-  const rest = ["--", ".", ":(exclude)Pulumi.*.yaml", ":(exclude)docs", ":(exclude)*.md"];
-  const { code, stderr } = await attempt("git", ["diff", "--quiet", commit, ...rest], { cwd: folder });
+  if (commit === undefined) return { code: 0, stderr: "" };
+  const paths = [".", ":(exclude)Pulumi.*.yaml", ":(exclude)docs", ":(exclude)*.md"];
+  return attempt("git", ["diff", "--quiet", commit, "--", ...paths], { cwd: stackFolder() });
+}
+
+/** The checkout's program deploys the cloud, whatever the settings say. */
+async function refuseOtherProgram(update: PulumiUpdate): Promise<void> {
+  const { code, stderr } = await compareProgram(update);
   if (code === 0) return;
-  const short = commit.slice(0, 10);
+  const short = update.environment["git.head"]!.slice(0, 10);
   if (code !== 1)
     throw new UserError(`commit ${short}, which that update deployed, is not here`, {
       why: stderr.trim().split("\n").pop(),
       remedy: "git fetch --all",
     });
-  throw new UserError(`that update was made by another program, that of commit ${short}`, {
+  throw new UserError(`that update was deployed from a different commit, ${short}`, {
     remedy: `git checkout ${short}, install its packages, and run this again there`,
   });
 }

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { isMap, parseDocument, parse as parseYaml } from "yaml";
+import { isEncrypted } from "../images/stack";
 import type { PulumiUpdate } from "../updates";
 
 type Config = NonNullable<PulumiUpdate["config"]>;
@@ -13,6 +14,24 @@ const sameValue = (one: unknown, other: unknown): boolean =>
 export function defaultsIn(project: string): Record<string, unknown> {
   const { config = {} } = parseYaml(project) as { config?: Record<string, { default?: unknown }> };
   return Object.fromEntries(Object.entries(config).map(([key, declared]) => [key, declared?.default]));
+}
+
+/** False for the requests to restore and to move, which a rollback must not repeat. */
+export const isOwnSetting = (path: string): boolean => !/^genestack:(restore|moveToCluster)\b/.test(path);
+
+/** The history has no value for a setting with an encrypted part. */
+export const encryptedSettings = ({ config = {} }: PulumiUpdate): string[] =>
+  Object.keys(config).filter((key) => config[key]!.secret);
+
+/** The settings of a stack file in the form of the history. */
+export function configIn(file: string): Config {
+  const { config } = (parseYaml(file) ?? {}) as { config?: Record<string, unknown> };
+  return Object.fromEntries(
+    Object.entries(config ?? {}).map(([key, objectValue]) => [
+      key,
+      { objectValue, secret: isEncrypted(JSON.stringify(objectValue)) },
+    ]),
+  );
 }
 
 /** Keys of a stack's file whose values are others than an update had. */
@@ -35,7 +54,7 @@ export function withSettingsOf(
   const document = parseDocument(file);
   const own = document.get("config");
   const present = isMap(own) ? own.items.map(({ key }) => String(key)) : [];
-  const kept = (key: string) => key === "genestack:restore" || config[key]?.secret === true;
+  const kept = (key: string) => !isOwnSetting(key) || config[key]?.secret === true;
   for (const key of present) if (!kept(key) && !(key in config)) document.deleteIn(["config", key]);
   for (const [key, entry] of Object.entries(config)) {
     const value = valueOf(entry);

@@ -1,64 +1,160 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { planWay } from "../../../cli/rollback/plan";
 import { defaultsIn, undeployed, withSettingsOf } from "../../../cli/rollback/stack-file";
-import type { RestorePoint } from "../../../cli/restore-points";
-import type { PulumiUpdate } from "../../../cli/updates";
+import { checkTables, checkUpgradePaths, migrationsOf } from "../../../components/preflight/tables";
+import { cloudSettings } from "../../../settings/read";
+import { run } from "./run";
+import {
+  calls,
+  give,
+  giveLines,
+  point,
+  settings,
+  stackFile,
+  state,
+  update,
+  useStubs,
+  writeStack,
+} from "./stubs";
 
-const update = (settings: Record<string, unknown>): PulumiUpdate => ({
-  ...{ version: 0, kind: "update", startTime: "2026-12-22T09:00:00.000Z", result: "succeeded" },
-  environment: { "git.head": "0123456789abcdef" },
-  config: Object.fromEntries(
-    Object.entries(settings).map(([key, value]) => [
-      `genestack:${key}`,
-      typeof value === "object"
-        ? { value: JSON.stringify(value), objectValue: value, secret: false }
-        : { value: String(value), secret: false },
-    ]),
-  ),
-});
-const defaults = () => ({ neutron: "2024.1", glance: "2024.1" });
-const point = (name: string, neutron: string): RestorePoint => ({
-  ...{ name, cloud: "cloud.example.org", why: "before an update", databases: {} },
-  releases: { neutron, glance: "2024.1" },
-});
-const pointsAre =
-  (...points: RestorePoint[]) =>
-  async () =>
-    points;
-const notAsked = () => assert.fail("nobody needs a restore point");
+useStubs();
 
-const today = update({
-  neutron: { release: "2025.1" },
-  cache: { memory: 64 },
-  restore: { point: "latest" },
+const base = { footprint: "aio", domain: "192.0.2.1" };
+const upgraded = { ...base, neutron: { release: "2025.1" } };
+const backup = (name: string, release: string) => ({
+  ...point,
+  name,
+  releases: { neutron: release, nova: release },
 });
-const then = update({ neutron: {}, cache: { memory: 32 }, restore: {} });
+const beforeUpgrade = backup("20261222T091500Z", "2024.1");
 
-test("Data stays where no release becomes older", async () => {
-  const plan = await planWay(
-    { from: today, to: update({ neutron: { release: "2025.1" } }) },
-    defaults,
-    notAsked,
+function job(service: string, tag: string, status: object, component = "db-sync") {
+  return {
+    apiVersion: "batch/v1",
+    kind: "Job",
+    metadata: {
+      name: `${service}-${component}-${tag}`,
+      creationTimestamp: tag === "2024.1" ? "2026-12-01T00:00:00Z" : "2026-12-22T09:30:00Z",
+      labels: { "app.kubernetes.io/name": service, "app.kubernetes.io/component": component },
+    },
+    spec: { template: { spec: { containers: [{ image: `${service}:${tag}` }] } } },
+    status,
+  };
+}
+const done = { completionTime: "2026-12-22T09:31:00Z", conditions: [{ type: "Complete", status: "True" }] };
+const failed = { failed: 7, conditions: [{ type: "Failed", status: "True" }] };
+const old = job("neutron", "2024.1", done);
+
+/** A cloud after update 1 and an upgrade with that result. */
+function afterUpgrade(result: string, jobs: object[], config: Record<string, unknown> = upgraded): void {
+  writeStack(config);
+  give("history", [{ ...update(config), result }, update(base)]);
+  give("jobs", { items: jobs });
+  giveLines(backup("20261222T100000Z", "2025.1"), beforeUpgrade, backup("20261221T000000Z", "2024.1"));
+}
+const restored = (): string | undefined => settings()["genestack:restore"]?.point;
+
+for (const [name, result, jobs, expected] of [
+  ["succeeded", "succeeded", [job("neutron", "2025.1", done)], beforeUpgrade.name],
+  ["failed after its migration", "failed", [old, job("neutron", "2025.1", done)], beforeUpgrade.name],
+  ["failed during its migration", "failed", [old, job("neutron", "2025.1", failed)], beforeUpgrade.name],
+  [
+    "failed with an image whose tag has no release",
+    "failed",
+    [old, job("neutron", "ours", failed)],
+    beforeUpgrade.name,
+  ],
+  ["failed before its migration", "failed", [old], undefined],
+  ["could not pull its image", "failed", [old, job("neutron", "2025.1", { active: 1, ready: 0 })], undefined],
+] as const)
+  test(`The rollback of an upgrade that ${name} ${expected ? "restores the backup" : "keeps the data"}`, async () => {
+    afterUpgrade(result, [...jobs]);
+    const { out } = await run("rollback", "1", "--stack", "acme/genestack/base", "--yes");
+    assert.match(out, /release of neutron: 2025\.1 -> /);
+    assert.deepEqual([restored(), settings()["genestack:neutron"]], [expected, undefined]);
+  });
+
+test("Data stays where the older release reads the same schema", async () => {
+  afterUpgrade("succeeded", [job("glance", "2025.1", done)], { ...base, glance: { release: "2025.1" } });
+  assert.match((await run("rollback", "1", "--yes")).out, /data stays as it is/);
+  assert.equal(restored(), undefined);
+});
+
+test("Data stays where no release becomes older, and a move is not repeated", async () => {
+  afterUpgrade("succeeded", [job("neutron", "2025.1", done)]);
+  give("history", [update(upgraded), update({ ...upgraded, cache: { memory: 32 }, moveToCluster: "old" })]);
+  await run("rollback", "1", "--yes");
+  assert.deepEqual(
+    Object.keys(settings()).sort(),
+    ["cache", "domain", "footprint", "neutron"].map((key) => `genestack:${key}`),
   );
-  assert.deepEqual(plan, { settings: { "genestack:cache.memory": ["64", undefined] }, releases: {} });
-  assert.equal((await planWay({ from: then, to: today }, defaults, notAsked)).point, undefined);
 });
 
-test("Data stays where older releases can read it", async () => {
-  const upgraded = update({ glance: { release: "2025.1" } });
-  const plan = await planWay({ from: upgraded, to: update({}) }, defaults, notAsked);
-  assert.deepEqual([plan.releases, plan.point], [{ glance: ["2025.1", "2024.1"] }, undefined]);
+test("Nova's API database counts, which is migrated first", async () => {
+  const jobs = [job("nova", "2024.1", done), job("nova", "2025.1", failed, "api-db-sync")];
+  afterUpgrade("failed", jobs, { ...base, nova: { release: "2025.1" } });
+  await run("rollback", "1", "--yes");
+  assert.match(calls(), /^kubectl get jobs .*api-db-sync/m);
+  assert.equal(restored(), beforeUpgrade.name);
 });
 
-test("Releases that cannot read today's data get the last that they can", async () => {
-  const points = pointsAre(point("3", "2025.1"), point("2", "2024.1"), point("1", "2024.1"));
-  const plan = await planWay({ from: today, to: then }, defaults, points);
-  assert.equal(plan.point?.name, "2");
-  assert.deepEqual(plan.releases, { neutron: ["2025.1", "2024.1"] });
+test("A migration that outlives a killed Pulumi is stopped before the restore, and deleted after it", async () => {
+  afterUpgrade("failed", [old, job("neutron", "2025.1", { active: 1, ready: 1 })]);
+  give("history", [update(base)]);
+  give("state", { deployment: { ...state.deployment, pending_operations: [{}] } });
+  give("up", "echo 'error: the stack is currently locked' >&2; exit 255");
+  const before = readFileSync(stackFile(), "utf8");
+  await assert.rejects(run("rollback", "1", "--yes"), /currently locked[^]*pulumi cancel --stack base/);
+  assert.equal(readFileSync(stackFile(), "utf8"), before);
+  assert.match(calls(), /"suspend":true[^]*^pulumi up[^]*"suspend":false/m);
+  assert.doesNotMatch(calls(), /^kubectl delete job/m);
+
+  give("calls", "");
+  give("up", "");
+  assert.match((await run("rollback", "1", "--yes")).out, /release of neutron: 2025\.1 -> /);
+  assert.equal(restored(), beforeUpgrade.name);
+  assert.match(
+    calls(),
+    /"suspend":true[^]*^kubectl delete pods[^]*^pulumi up[^]*^kubectl delete job neutron-db-sync-2025/m,
+  );
+});
+
+test("A backup from after the migration, or an unreadable one, is never the way back", async () => {
+  afterUpgrade("failed", [old, job("neutron", "2025.1", failed)]);
+  giveLines(backup("20261222T100000Z", "2024.1"), { name: beforeUpgrade.name, unreadable: "damaged" });
   await assert.rejects(
-    planWay({ from: today, to: then }, defaults, pointsAre(point("3", "2025.1"))),
-    /no restore point has tables of neutron 2024\.1.*remedy: choose a later update/s,
+    run("rollback", "1", "--yes"),
+    /no readable backup has the database schema of neutron 2024\.1/,
+  );
+  await assert.rejects(run("rollback", "2", "--yes"), /update 2 of stack "base" failed or does not exist/);
+  assert.doesNotMatch(calls(), /^pulumi up/m);
+});
+
+test("A rollback stops on pending changes, and names the settings that it cannot bring back", async () => {
+  afterUpgrade("succeeded", [job("neutron", "2025.1", done)]);
+  const first = update(base);
+  first.config!["genestack:imageRegistryLogin"] = { secret: true };
+  give("history", [update(upgraded), first]);
+  give("preview", { steps: [{ op: "update", urn: "urn:pulumi:base::genestack::a:b:Deployment::nova-api" }] });
+  await assert.rejects(run("rollback", "1", "--yes"), /did not cause/);
+  assert.match(
+    (await run("rollback", "1", "--yes", "--allow-changes")).out,
+    /imageRegistryLogin keeps its current value/,
+  );
+});
+
+test("The preflight refuses both the old release and a further upgrade on a half-migrated schema", () => {
+  const migrations = migrationsOf([old, job("neutron", "2025.1", failed)]);
+  const withNeutron = (release: string) =>
+    cloudSettings({ footprint: "aio", domain: "192.0.2.1", neutron: { release } });
+  assert.equal(checkTables(migrations, withNeutron("2024.1")).length, 1);
+  assert.deepEqual(checkTables(migrations, withNeutron("2025.1")), []);
+  assert.equal(checkUpgradePaths(migrations, withNeutron("2025.2")).length, 1);
+  const later = { ...old, metadata: { ...old.metadata, creationTimestamp: "2026-12-23T00:00:00Z" } };
+  assert.deepEqual(
+    checkTables(migrationsOf([later, job("neutron", "2025.1", failed)]), withNeutron("2024.1")),
+    [],
   );
 });
 

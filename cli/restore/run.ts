@@ -1,0 +1,108 @@
+import { readFileSync } from "node:fs";
+import { UserError } from "../../components/error";
+import { pointName, restorable } from "../../settings/backup";
+import { textOf } from "../backup";
+import { parse, UsageError } from "../command";
+import { settingsOf } from "../images/stack";
+import { findSchedule, lossSince, noBackups, restorePoints, tryRestorePoint } from "../restore-points";
+import { chooseStack } from "../stack";
+import { applyChange } from "../update/apply";
+import { editedSettings, isUnfinished, lastUpdate } from "../update/history";
+import { updateOptions } from "../update/options";
+import { requireTerminal } from "../update/prompt";
+import { withRestore, withSetting } from "../update/stack-file";
+import { findTarget, type Target } from "../update/target";
+import { chooseBackup } from "./choose";
+
+export async function runRestore(args: string[]): Promise<number> {
+  const { values, positionals } = parse(args, {
+    ...updateOptions,
+    services: { type: "string" },
+    drill: { type: "boolean", default: false },
+  });
+  if (values.drill) return drill();
+  const [asked, ...others] = positionals;
+  if (asked === undefined || others.length > 0 || !pointName.test(asked))
+    throw new UsageError(`"${positionals.join(" ")}" is not the name of a backup`, {
+      remedy: "genestack restore latest, or a name from `genestack backup list`",
+    });
+  const services = values.services === undefined ? undefined : readServices(values.services);
+  const target = await findTarget(await chooseStack(values.stack));
+  if (target.moves) await announceMove(target, services);
+  const point = await announceRestore(target, asked, services);
+  if (!values.yes) requireTerminal("pass --yes");
+  const change = {
+    verb: target.moves ? "Move and restore" : "Restore",
+    edit: (file: string) => withRestore(file, point, services),
+    baseline: values["allow-changes"] ? undefined : baselineOf(target),
+  };
+  return (await applyChange(target, change, values.yes)) ? 0 : 1;
+}
+
+async function drill(): Promise<number> {
+  const schedule = await findSchedule("drill");
+  if (!schedule) throw noBackups();
+  console.log((await tryRestorePoint(schedule)).trim());
+  return 0;
+}
+
+function readServices(text: string): string[] {
+  const names = [...new Set(text.toLowerCase().split(/[\s,]+/))].filter((name) => name !== "");
+  const others = names.filter((name) => !(restorable as readonly string[]).includes(name));
+  if (names.length > 0 && others.length === 0) return names;
+  const remedy = `omit --services to restore all databases, or choose from ${restorable.join(", ")}`;
+  if (names.length === 0) throw new UsageError("--services names no service", { remedy });
+  throw new UsageError(`${others.join(", ")} cannot be restored separately`, {
+    why: "its records refer to other services and to the nodes",
+    remedy,
+  });
+}
+
+/** Refuses a move that cannot bring the data back, before the state is bound to the new cluster. */
+async function announceMove({ stack, context }: Target, services?: string[]): Promise<void> {
+  const what = `cluster "${context}" does not have the cloud of stack "${stack}"`;
+  if (services)
+    throw new UserError(what, {
+      remedy: "check KUBECONFIG, or omit --services to move the whole cloud here",
+    });
+  if ((await settingsOf(stack)).backup.target?.type !== "s3")
+    throw new UserError(what, {
+      why: "its backups are in a volume of the previous cluster",
+      remedy: "check KUBECONFIG. To move the cloud without its data, see docs/clusters.md",
+    });
+  console.log(
+    `The cloud of stack "${stack}" moves to cluster "${context}", with the same passwords. ` +
+      "Nothing is deleted in the previous cluster: make sure that the cloud no longer runs there.",
+  );
+}
+
+/** Says what the restore does, and returns the moment to restore. Without a cloud, the restore Job resolves it. */
+async function announceRestore({ context }: Target, asked: string, services?: string[]): Promise<string> {
+  const schedule = await findSchedule();
+  if (!schedule) {
+    console.log(`Cluster "${context}" has no cloud yet. It will be deployed from the backup ${asked}.`);
+    return asked;
+  }
+  const { backup, moment } = chooseBackup(asked, await restorePoints(schedule));
+  const restarts =
+    services && !services.includes("keystone") ? `Only ${services.join(", ")}` : "The services";
+  console.log(textOf(backup));
+  console.log(await lossSince(schedule, moment, services));
+  console.log(`The contents of images, volumes and instances stay as they are. ${restarts} restart.`);
+  return moment;
+}
+
+/** The stack file without this restore. A new cluster and an unfinished update have pending changes by nature. */
+function baselineOf(target: Target): string | undefined {
+  if (target.moves || !target.state?.cloud) return undefined;
+  const file = readFileSync(target.file, "utf8");
+  if (isUnfinished(target) && editedSettings(target, file).length === 0) {
+    console.log("The last update did not finish. Its remaining changes are applied too.");
+    return undefined;
+  }
+  return withSetting(
+    file,
+    "genestack:restore",
+    lastUpdate(target)?.config?.["genestack:restore"]?.objectValue,
+  );
+}

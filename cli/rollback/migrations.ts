@@ -1,0 +1,44 @@
+import type { KubeObject } from "../../components/chart/object";
+import { hasStarted, migrationSelector } from "../../components/preflight/tables";
+import { run } from "../../local/run";
+
+const kubectl = (...args: string[]): Promise<string> =>
+  run("kubectl", [...args, "--namespace=openstack"], { timeout: 400 });
+
+export async function readMigrationJobs(): Promise<KubeObject[]> {
+  const json = await kubectl("get", "jobs", `--selector=${migrationSelector}`, "--output=json");
+  return (JSON.parse(json) as { items: KubeObject[] }).items;
+}
+
+/**
+ * Stops migrations that would retry on the restored database. The Jobs stay as the record of the changed schema until the
+ * rollback has succeeded.
+ *
+ * @returns how to resume them
+ */
+export async function suspendJobs(jobs: KubeObject[]): Promise<() => Promise<void>> {
+  const running = jobs.filter((job) => hasStarted(job) && !hasEnded(job));
+  for (const job of running) {
+    console.error(`Stopping the migration ${job.metadata.name}...`);
+    await setSuspended(job, true);
+    const pods = `--selector=batch.kubernetes.io/job-name=${job.metadata.name}`;
+    await kubectl("delete", "pods", pods, "--field-selector=status.phase!=Failed");
+  }
+  return async () => {
+    for (const job of running) await setSuspended(job, job.spec.suspend === true);
+  };
+}
+
+const hasEnded = ({ status }: KubeObject): boolean =>
+  (status?.conditions ?? []).some(
+    (condition: { type: string; status: string }) =>
+      ["Complete", "Failed"].includes(condition.type) && condition.status === "True",
+  );
+
+const setSuspended = ({ metadata }: KubeObject, suspend: boolean): Promise<string> =>
+  kubectl("patch", "job", metadata.name, "--type=merge", `--patch=${JSON.stringify({ spec: { suspend } })}`);
+
+/** Pulumi does not delete a Job that a killed update created. */
+export async function deleteJobs(jobs: KubeObject[]): Promise<void> {
+  for (const { metadata } of jobs) await kubectl("delete", "job", metadata.name, "--ignore-not-found");
+}

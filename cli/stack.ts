@@ -1,0 +1,60 @@
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { didYouMean } from "../components/nearest";
+import { project } from "../local/paths";
+import { attempt } from "../local/run";
+import { UsageError } from "./command";
+
+/** For `parse`; `chooseStack` supplies the default. */
+export const stackOption = { stack: { type: "string" } } as const;
+
+/** The Pulumi project: the checkout, unless the current folder is another copy of it or this runs from a package. */
+export function stackFolder(): string {
+  const isProject =
+    existsSync("Pulumi.yaml") && /^name: genestack$/m.test(readFileSync("Pulumi.yaml", "utf8"));
+  return isProject || !existsSync(join(project, "Pulumi.yaml")) ? process.cwd() : project;
+}
+
+/** `prod` of `acme/genestack/prod`, which names the stack file. */
+export const shortName = (stack: string): string => stack.split("/").at(-1)!;
+
+/** Path of a stack's file, which must exist. */
+export function stackFile(stack: string): string {
+  const name = shortName(stack);
+  const stacks = readdirSync(stackFolder()).flatMap((file) => /^Pulumi\.(.+)\.yaml$/.exec(file)?.[1] ?? []);
+  if (stacks.includes(name)) return join(stackFolder(), `Pulumi.${name}.yaml`);
+  const others = stacks.length > 0 ? `one of ${stacks.join(", ")}, or ` : "";
+  throw new UsageError(`there is no stack "${name}"${didYouMean(name, stacks)}`, {
+    remedy: `${others}write Pulumi.${name}.yaml`,
+  });
+}
+
+/** The stack that a command uses, in a form that Pulumi accepts. Names it on stderr. */
+export async function chooseStack(asked: string | undefined): Promise<string> {
+  const stack = asked ?? defaultStack(await listStacks());
+  console.error(`Using stack "${stack}".`);
+  return stack;
+}
+
+/** An entry of `pulumi stack ls --json`. Outside the default organization its name is `acme/base`. */
+interface ListedStack {
+  name: string;
+  current: boolean;
+  resourceCount?: number;
+}
+
+function defaultStack(stacks: ListedStack[]): string {
+  const deployed = stacks.filter(({ resourceCount = 0 }) => resourceCount > 0);
+  const found =
+    deployed.find(({ name }) => name === "base") ??
+    stacks.find(({ current }) => current) ??
+    deployed.find(({ name }) => shortName(name) === "base");
+  return found?.name ?? "base";
+}
+
+/** Empty without Pulumi or a backend: commands that only read a stack file need neither. */
+async function listStacks(): Promise<ListedStack[]> {
+  const args = ["stack", "ls", "--json", "--non-interactive"];
+  const result = await attempt("pulumi", args, { cwd: stackFolder(), timeout: 60 }).catch(() => undefined);
+  return result?.code === 0 ? (JSON.parse(result.stdout) as ListedStack[]) : [];
+}

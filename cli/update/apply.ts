@@ -1,0 +1,101 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { UserError } from "../../components/error";
+import { attempt, type RunOptions, type RunResult } from "../../local/run";
+import { Interrupted } from "../command";
+import { stackFolder } from "../stack";
+import { interruptible } from "./interrupt";
+import { passphraseEnvironment } from "./passphrase";
+import { checkPreviews } from "./preview";
+import { ask } from "./prompt";
+import { withSetting } from "./stack-file";
+import type { Target } from "./target";
+
+/** An edit of the stack file, and the update that deploys it. */
+export interface Change {
+  /** Starts the prompt: "Restore". */
+  verb: string;
+  edit: (file: string) => string;
+  /** See `Drafts`. */
+  baseline?: string;
+  /** Runs after the confirmation, and returns how to undo it should the update never begin. */
+  prepare?: () => Promise<() => Promise<void>>;
+}
+
+const moveSetting = "genestack:moveToCluster";
+
+/** Previews, asks and runs `pulumi up`. Unless the update begins, everything stays as it was. Returns false if declined. */
+export const applyChange = (target: Target, change: Change, yes: boolean): Promise<boolean> =>
+  interruptible(async (signal) => {
+    const { stack, file, context, moves } = target;
+    const pulumi = pulumiOn(target, await passphraseEnvironment(target, signal));
+    const undo: (() => unknown)[] = [];
+    try {
+      const original = readFileSync(file, "utf8");
+      undo.push(() => writeFileSync(file, original));
+      if (!target.state) undo.push(await createStack(pulumi));
+      const edited = change.edit(readFileSync(file, "utf8"));
+      const planned = moves ? withSetting(edited, moveSetting, target.cluster) : edited;
+      const flags = moves ? ["--refresh", "--run-program"] : [];
+
+      signal.throwIfAborted();
+      console.error("Previewing the update...");
+      await checkPreviews(pulumi, { planned, baseline: change.baseline }, flags).finally(() =>
+        signal.throwIfAborted(),
+      );
+      const question = `${change.verb} stack "${stack}" on cluster "${context}"? Type "yes" to continue: `;
+      if (!yes && (await ask(question, signal)).trim().toLowerCase() !== "yes") return false;
+
+      if (change.prepare) undo.push(await change.prepare());
+      signal.throwIfAborted();
+      writeFileSync(file, planned);
+      const result = await pulumi(["up", "--yes", "--skip-preview", "--suppress-outputs", ...flags], {
+        inherit: true,
+      });
+      if (result.code === 0 || hasBegun(result)) undo.length = 0;
+      if (result.code !== 0) throw updateError(target, flags, result, signal.aborted);
+      if (moves) writeFileSync(file, withSetting(readFileSync(file, "utf8"), moveSetting, undefined));
+      return true;
+    } finally {
+      for (const step of undo) await step();
+    }
+  });
+
+type StackCommand = (args: string[], options?: RunOptions) => Promise<RunResult>;
+
+function pulumiOn({ stack, state }: Target, passphrase: Record<string, string>): StackCommand {
+  // Fields that a killed update applied belong to its field manager, and would conflict.
+  const env = state?.hasPendingOperations
+    ? { ...passphrase, PULUMI_K8S_ENABLE_PATCH_FORCE: "true" }
+    : passphrase;
+  return (args, options) =>
+    attempt("pulumi", [...args, "--stack", stack, "--non-interactive"], {
+      ...options,
+      cwd: stackFolder(),
+      env,
+      finishes: true,
+    });
+}
+
+/** Returns how to remove the stack again. */
+async function createStack(pulumi: StackCommand): Promise<() => Promise<unknown>> {
+  const { code, stderr } = await pulumi(["stack", "init", "--no-select"]);
+  if (code !== 0) throw new UserError("the stack cannot be created", { why: stderr.trim() });
+  return () => pulumi(["stack", "rm", "--yes", "--preserve-config"]);
+}
+
+/** Pulumi names resources by type, such as pulumi:pulumi:Stack, only once it holds the lock and has started. */
+const hasBegun = ({ stdout }: RunResult): boolean => /\w:\S+:[A-Z]\w+/.test(stdout);
+
+function updateError({ stack }: Target, flags: string[], result: RunResult, interrupted: boolean): UserError {
+  const Failure = interrupted ? Interrupted : UserError;
+  const what = interrupted ? "the update was interrupted" : "the update failed";
+  if (!hasBegun(result))
+    return new Failure(`${what} before it began; the stack file is unchanged`, {
+      why: result.stderr.trim(),
+      remedy: `run the command again. If a killed update still holds the lock, run \`pulumi cancel --stack ${stack}\` first`,
+    });
+  return new Failure(what, {
+    why: "the stack file keeps the new settings, so the next update continues this one",
+    remedy: ["pulumi up --stack", stack, ...flags].join(" "),
+  });
+}

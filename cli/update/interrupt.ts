@@ -1,0 +1,19 @@
+import { interruptChildren } from "../../local/run";
+import { Interrupted } from "../command";
+
+const signals = ["SIGINT", "SIGTERM"] as const;
+
+/** Passes Ctrl-C on to Pulumi and outlives it, so that it can write its state and release its lock. */
+export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const controller = new AbortController();
+  const interrupt = (): void => {
+    controller.abort(new Interrupted("interrupted; nothing was changed"));
+    interruptChildren();
+  };
+  for (const name of signals) process.on(name, interrupt);
+  try {
+    return await work(controller.signal);
+  } finally {
+    for (const name of signals) process.off(name, interrupt);
+  }
+}

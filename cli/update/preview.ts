@@ -1,0 +1,59 @@
+import { UserError } from "../../components/error";
+import type { RunResult } from "../../local/run";
+import { errorsIn } from "../plan/preview";
+import { withDraft } from "./stack-file";
+
+/** Runs a Pulumi command on the target's stack. */
+export type Pulumi = (args: string[]) => Promise<RunResult>;
+
+export interface Drafts {
+  /** The stack file to deploy. */
+  planned: string;
+  /** A stack file whose preview should be empty. Undefined where changes are expected anyway. */
+  baseline?: string;
+}
+
+const listedChanges = 20;
+
+/** Previews drafts of the stack file. Fails if the update would, or if it would apply changes that the command did not cause. */
+export async function checkPreviews(
+  pulumi: Pulumi,
+  { planned, baseline }: Drafts,
+  flags: string[],
+): Promise<void> {
+  const preview = (text: string): Promise<RunResult> =>
+    withDraft(text, (path) => pulumi(["preview", "--json", `--config-file=${path}`, ...flags]));
+  const [update, pending] = await Promise.all([
+    preview(planned),
+    baseline === undefined ? undefined : preview(baseline),
+  ]);
+  if (update.code !== 0)
+    throw new UserError("the preview failed", {
+      why: errorsIn(update.stdout) || update.stderr.trim(),
+      remedy: "fix the cause and run the command again; nothing was changed",
+    });
+  if (pending === undefined) return;
+  // For example a release that was lowered by hand, which the preflight accepts only together with a restore.
+  if (pending.code !== 0)
+    return console.error(
+      "warning: the current settings fail their preview, so other pending changes were not checked.",
+    );
+  const changes = changesIn(pending.stdout);
+  if (changes.length === 0) return;
+  const more = changes.length > listedChanges ? [`and ${changes.length - listedChanges} more`] : [];
+  throw new UserError("the update would also apply changes that this command did not cause", {
+    why: ["", ...changes.slice(0, listedChanges), ...more].join("\n    "),
+    remedy:
+      "deploy or revert them first (`genestack plan` explains them), or pass --allow-changes; nothing was changed",
+  });
+}
+
+function changesIn(json: string): string[] {
+  const { steps = [] } = JSON.parse(json) as { steps?: { op: string; urn: string }[] };
+  return steps
+    .filter(({ op }) => ["create", "update", "replace", "delete"].includes(op))
+    .map(({ op, urn }) => {
+      const [, , type = "", name] = urn.split("::");
+      return `${op} ${type.split(":").at(-1)} ${name}`;
+    });
+}

@@ -1,0 +1,24 @@
+import { createInterface } from "node:readline";
+import { Writable } from "node:stream";
+import { Interrupted, UsageError } from "../command";
+
+export function requireTerminal(remedy: string): void {
+  if (!process.stdin.isTTY) throw new UsageError("cannot prompt because stdin is not a terminal", { remedy });
+}
+
+/** Reads a line from the terminal. Ctrl-C, Ctrl-D and the signal reject with Interrupted. */
+export function ask(question: string, signal: AbortSignal, { hidden = false } = {}): Promise<string> {
+  const output = hidden ? new Writable({ write: (_chunk, _encoding, done) => done() }) : process.stderr;
+  const terminal = createInterface({ input: process.stdin, output, terminal: true, signal });
+  if (hidden) process.stderr.write(question);
+  return new Promise((resolve, reject) => {
+    terminal.once("close", () => {
+      if (hidden) process.stderr.write("\n");
+      reject(new Interrupted("interrupted; nothing was changed"));
+    });
+    terminal.question(question, (answer) => {
+      resolve(answer);
+      terminal.close();
+    });
+  });
+}

@@ -1,0 +1,99 @@
+import { cloudType, type Deployed, deployedIn, type StoredResource } from "../../components/cluster/deployed";
+import { isOtherCluster, otherClusterError, readIdentity } from "../../components/cluster/identity";
+import { type Kubectl, kubectlWith } from "../../components/cluster/kubectl";
+import { UserError } from "../../components/error";
+import { attempt } from "../../local/run";
+import { stackFile, stackFolder } from "../stack";
+import { type PulumiUpdate, readRecords } from "../updates";
+import { readConfig } from "./stack-file";
+
+/** The stack and the cluster that a restore or rollback changes. */
+export interface Target {
+  stack: string;
+  /** Path of the stack file. */
+  file: string;
+  /** UID of the namespace kube-system. */
+  cluster: string;
+  /** The kubeconfig's name for the cluster. */
+  context: string;
+  /** Undefined where the stack does not exist yet. */
+  state?: State;
+  /** Newest first. */
+  history: PulumiUpdate[];
+  /** The state describes a cloud that this cluster does not have, or only has in part. */
+  moves: boolean;
+}
+
+interface State {
+  /** Undefined where the stack has no cloud. */
+  cloud?: Deployed;
+  secretsProvider?: string;
+  /** Pulumi was killed during an update. File and bucket backends leave such an update out of the history. */
+  hasPendingOperations: boolean;
+}
+
+/** Reads the stack and the current cluster, and refuses a cluster that runs a cloud other than the stack's. */
+export async function findTarget(stack: string): Promise<Target> {
+  const file = stackFile(stack);
+  const kubectl = kubectlWith([], 30);
+  const live = await readIdentity(kubectl);
+  const context = (await kubectl("config", "current-context").catch(() => live.cluster)).trim();
+  const state = await readState(stack);
+  const history = state ? await readRecords(stack, stackFolder()) : [];
+  const target = { stack, file, cluster: live.cluster, context, state, history };
+  const cloud = state?.cloud;
+  if (!cloud) {
+    if (await runsCloud(kubectl)) throw unmanagedCloudError(target);
+    return { ...target, moves: false };
+  }
+  const isMoving = readConfig(file)["genestack:moveToCluster"] === live.cluster;
+  const isOther = isOtherCluster(cloud, live);
+  if (isOther && !isMoving && (await runsCloud(kubectl))) throw otherClusterError(stack, cloud, live);
+  const lostNamespace = cloud.namespace !== undefined && cloud.namespace !== live.namespace;
+  return { ...target, moves: isOther || lostNamespace };
+}
+
+async function runsCloud(kubectl: Kubectl): Promise<boolean> {
+  const found = await kubectl(
+    "get",
+    "deployments,statefulsets,cronjobs",
+    "--namespace=openstack",
+    "--selector=app.kubernetes.io/part-of=genestack",
+    "--output=name",
+  );
+  return found.trim() !== "";
+}
+
+const unmanagedCloudError = ({ stack, context, state }: Omit<Target, "moves">): UserError =>
+  new UserError(`cluster "${context}" runs a cloud that stack "${stack}" does not manage`, {
+    why: state ? "the stack has no cloud" : "the stack does not exist in this backend",
+    remedy: "check `pulumi whoami --verbose` and `pulumi stack ls`, then pass the cloud's stack with --stack",
+  });
+
+/** The part of `pulumi stack export` that is readable without the passphrase. */
+interface Deployment {
+  resources?: (StoredResource & { urn: string })[];
+  secrets_providers?: { type: string };
+  pending_operations?: unknown[];
+}
+
+async function readState(stack: string): Promise<State | undefined> {
+  const args = ["stack", "export", "--stack", stack, "--non-interactive"];
+  const { code, stdout, stderr } = await attempt("pulumi", args, { cwd: stackFolder() });
+  if (code !== 0) {
+    if (stderr.includes("no stack named")) return undefined;
+    throw new UserError(`the state of stack "${stack}" cannot be read`, {
+      why: stderr.trim(),
+      remedy: "check the backend with `pulumi whoami --verbose`",
+    });
+  }
+  const { deployment } = JSON.parse(stdout) as { deployment: Deployment | null };
+  const resources = deployment?.resources ?? [];
+  const name = resources.find(({ type }) => type === cloudType)?.urn.split("::")[3];
+  const byUrn = Object.fromEntries(resources.map((resource) => [resource.urn, resource]));
+  return {
+    cloud: name === undefined ? undefined : deployedIn(byUrn, name),
+    secretsProvider: deployment?.secrets_providers?.type,
+    hasPendingOperations: (deployment?.pending_operations ?? []).length > 0,
+  };
+}
