@@ -52,8 +52,8 @@ config:
     default: [keystone, glance, placement, barbican, cinder, neutron, nova, heat, horizon, skyline]
   genestack:backup:
     description: >-
-      Restore points of all databases: target with type (volume with size, or s3 with endpoint, bucket and secret), schedule,
-      keep.points, keep.days, patches.
+      Restore points of all databases: target with type (volume with size, or s3 with endpoint, bucket, secret and region),
+      schedule, keep.points, keep.days, patches.
     default: {}
   genestack:restore:
     description: "The restore point whose data the cloud is to have: point, at. Written by genestack restore."

@@ -114,11 +114,13 @@ export const alerts = (brokers: number) =>
     },
     RestorePointOverdue: {
       expr: `max(kube_cronjob_spec_suspend{cronjob="backup-points"} == 1
-        or time() - kube_cronjob_next_schedule_time{cronjob="backup-points"} > 3600)`,
+        or time() - kube_cronjob_next_schedule_time{cronjob="backup-points"} > 3600
+        or (time() - kube_cronjob_status_last_schedule_time{cronjob="backup-drill"} > 6 * 3600
+          and kube_cronjob_status_active > 0))`,
       seconds: 60,
       severity: "warning",
-      summary: "Restore points are suspended, or one is more than an hour late",
-      remedy: "kubectl describe cronjob -n openstack backup-points",
+      summary: "Backups are suspended or more than an hour late, or the restore test has run for six hours",
+      remedy: "kubectl describe cronjob -n openstack backup-points backup-drill",
     },
     ExporterDown: {
       expr: 'max by (job) (up{job=~"api|database|kubernetes|ovn"}) == 0 or absent(up{job="kubernetes"})',

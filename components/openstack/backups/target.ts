@@ -6,8 +6,15 @@ import { type Access, s3, s3Bucket } from "../storage";
 export const backupTarget = z.discriminatedUnion("type", [
   /** A volume of the cluster, which is lost with it. */
   z.strictObject({ type: z.literal("volume"), size: anySize }),
-  /** The Secret has `encryptionKey` as well. */
-  s3Bucket.extend({ type: z.literal("s3") }),
+  /** The Secret also has `encryptionKey`, and `ca.crt` if a private CA signed the store's certificate. */
+  s3Bucket.extend({
+    type: z.literal("s3"),
+    /** The region that requests are signed for. Default: us-east-1. */
+    region: z
+      .string()
+      .regex(/^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$/, "a region such as eu-central-1")
+      .optional(),
+  }),
 ]);
 export type BackupTarget = z.output<typeof backupTarget>;
 
@@ -30,9 +37,14 @@ export const hasLog = ({ type }: BackupTarget): boolean => type === "s3";
 /** Where a volume with them is mounted. */
 const path = "/var/lib/restore-points";
 
+/** Where the store's CA certificate is mounted. */
+const caPath = "/etc/backup-ca";
+
 /** What programs/restore_points.py is told of it. */
 export const targetConfiguration = (target: BackupTarget): object =>
-  target.type === "volume" ? { path } : { endpoint: target.endpoint, bucket: target.bucket };
+  target.type === "volume"
+    ? { path }
+    : { endpoint: target.endpoint, bucket: target.bucket, ca: `${caPath}/ca.crt` };
 
 /** What its pods need for it. */
 export function targetAccess(target: BackupTarget): Access {
@@ -44,9 +56,10 @@ export function targetAccess(target: BackupTarget): Access {
   const access = s3(target, { accessKey: "AWS_ACCESS_KEY_ID", secretKey: "AWS_SECRET_ACCESS_KEY" });
   return {
     ...access,
+    volumes: { ca: { path: caPath, secret: target.secret, keys: ["ca.crt"], optional: true } },
     env: [
       ...access.env!,
-      { name: "AWS_DEFAULT_REGION", value: "us-east-1" },
+      { name: "AWS_DEFAULT_REGION", value: target.region ?? "us-east-1" },
       // Sums that not every store understands, and that newer clients send by default.
       { name: "AWS_REQUEST_CHECKSUM_CALCULATION", value: "when_required" },
       { name: "AWS_RESPONSE_CHECKSUM_VALIDATION", value: "when_required" },

@@ -1,6 +1,6 @@
 import type { BackupsArgs } from "../backups";
 import { keysPod } from "../keys";
-import { PROGRAMS, programs, programText, pythonCommand } from "../program";
+import { isRecent, PROGRAMS, programs, programText, pythonCommand } from "../program";
 import {
   type EnvValues,
   type PodValues,
@@ -56,9 +56,7 @@ export function backupValues(args: BackupsArgs, database: DatabaseAccess): Servi
     // On Sundays.
     drill: { ...drillPod(args), schedule: "40 4 * * 0" },
   };
-  const workloads: Record<string, WorkloadValues> = hasLog(target)
-    ? { log: logPod(args, database, keepVariables) }
-    : {};
+  const workloads: Record<string, WorkloadValues> = hasLog(target) ? { log: logPod(args, database) } : {};
   const pods = [...Object.values(workloads), ...Object.values(jobs), ...Object.values(cronJobs)];
   const programs = pods.flatMap(({ volumes }) => volumes?.programs?.files ?? []);
   const { claims = {}, egress = [] } = targetAccess(target);
@@ -128,18 +126,21 @@ const readerCommand = (script: string, { host }: DatabaseAccess): string[] => [
 ];
 
 /** Saves what changes, as it changes. */
-function logPod(args: BackupsArgs, database: DatabaseAccess, keep: EnvValues[]): WorkloadValues {
+function logPod(args: BackupsArgs, database: DatabaseAccess): WorkloadValues {
   const script = "follow-databases.sh";
-  const { env, volumes } = pod(args, database.reader, [script, "dump-databases.sh"], keep);
+  const { env, volumes } = pod(args, database.reader, [script, "dump-databases.sh"]);
   const isPassword = ({ name }: EnvValues) => name === "MYSQL_PWD";
-  // The largest databases are read in less.
-  const check = ["sh", "-c", `[ -n "$(find ${work.path}/seen -mmin -60)" ]`];
   return {
     image: args.images.mariadb,
     command: readerCommand(script, database),
     env: env.filter(isPassword),
     volumes: { work: volumes.work, programs: volumes.programs },
-    checks: { ready: check, alive: check },
+    checks: {
+      // An unready pod raises the alert WorkloadDown.
+      ready: isRecent(`${work.path}/saved`, 10),
+      // Longer than a dump of the largest databases takes.
+      alive: isRecent(`${work.path}/seen`, 60),
+    },
     sidecars: {
       save: {
         command: pythonCommand("restore_points.py", "follow", work.path),
@@ -166,17 +167,25 @@ const unlessFinished = (command: string[]): string[] => [
   ...command,
 ];
 
+/** restore-databases.sh and the scripts that it runs. */
+const restoreScripts = [
+  "restore-databases.sh",
+  "advance-counters.sh",
+  "scratch-server.sh",
+  "replay-log.sh",
+  "dump-databases.sh",
+];
+
 function restoreJob(args: BackupsArgs, database: DatabaseAccess, restore: Restore): PodValues {
   const { mariadb, openstack } = args.images;
   const { point, services = [] } = restore;
   const name = restoreName(restore);
-  const script = "restore-databases.sh";
   const state = "restore-state.sh";
   const fetch = pythonCommand("restore_points.py", "fetch", point, work.path, ...services);
-  const load = bashCommand(script, database.host, work.path, name, ...services);
+  const load = bashCommand("restore-databases.sh", `--host=${database.host}`, work.path, name, ...services);
   const keysAndCache = pythonCommand("restore_points.py", "finish", work.path, ...args.cache.servers);
   return {
-    ...pod(args, database.root, [state, script, loader, "dump-databases.sh"]),
+    ...pod(args, database.root, [state, ...restoreScripts]),
     // In the order of their names.
     init: {
       "0-check": { image: mariadb, command: bashCommand(state, "check", database.host, name, finishedFile) },
@@ -192,19 +201,16 @@ function restoreJob(args: BackupsArgs, database: DatabaseAccess, restore: Restor
   };
 }
 
-/** Runs a script with the data of a restore point, beside the cloud. */
-const loader = "load-restore-point.sh";
-
 /** Restores the newest restore point beside the cloud, to know that it could be. */
 function drillPod(args: BackupsArgs): PodValues {
   const { mariadb, openstack } = args.images;
-  const script = "check-databases.sh";
+  const script = "test-restore.sh";
   const fetch = pythonCommand("restore_points.py", "fetch", "latest", work.path);
   return {
-    ...pod(args, undefined, [script, loader]),
+    ...pod(args, undefined, [script, ...restoreScripts]),
     init: { fetch: { image: openstack, command: fetch } },
     image: mariadb,
-    command: bashCommand(loader, work.path, script),
+    command: bashCommand("scratch-server.sh", work.path, script),
   };
 }
 
@@ -223,11 +229,7 @@ function pod({ target }: BackupsArgs, login: string | undefined, scripts: string
     volumes: {
       ...{ ...volumes, work },
       configuration: { path: "/etc/backup", files: [configurationFile] },
-      programs: programs(
-        "restore_points.py",
-        ...(login === undefined ? [] : ["wait-for-database.sh"]),
-        ...scripts,
-      ),
+      programs: programs("restore_points.py", "wait-for-database.sh", ...scripts),
     },
     dependsOn: made ? ["Job/key"] : [],
   };

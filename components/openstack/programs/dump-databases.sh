@@ -8,10 +8,14 @@ bash "${0%/*}/wait-for-database.sh" "${server[@]}"
 sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
 own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
   AND table_schema NOT REGEXP '_(restored|replaced)$'"
+# Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
+databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
+  WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
 
 # Of all tables, their columns, indexes and constraints.
 tables() {
-  sql "SELECT table_schema, table_name, column_name, column_type, is_nullable, column_default
+  sql "$databases;
+    SELECT table_schema, table_name, column_name, column_type, is_nullable, column_default
       FROM information_schema.columns WHERE $own ORDER BY table_schema, table_name, ordinal_position;
     SELECT table_schema, table_name, index_name, column_name, non_unique
       FROM information_schema.statistics WHERE $own ORDER BY table_schema, table_name, index_name, seq_in_index;
@@ -20,16 +24,20 @@ tables() {
 }
 
 dump() {
+  # The backup is named after this file's modification time.
   sql "SELECT table_schema, SUM(data_length + index_length) FROM information_schema.tables
     WHERE $own GROUP BY table_schema" >"$folder/databases.tsv"
   # The restores that have finished (see restore-state.sh). Either table may be missing.
   pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
   sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" >"$folder/restores" 2>/dev/null || true
-  readarray -t names < <(cut --fields=1 "$folder/databases.tsv")
-  [ ${#names[@]} -gt 0 ] || exit 0
+  [ -s "$folder/databases.tsv" ] || exit 0
+  listed=$(sql "$databases")
+  readarray -t names <<<"$listed"
 
   # In one transaction, which holds nobody up. Servers of a cluster refuse locks.
   options=(--single-transaction --skip-add-locks --no-tablespaces)
+  # Since 11.8 the default loads each table in one transaction, which Galera rejects above wsrep_max_ws_size.
+  options+=(--skip-no-autocommit)
   # In a comment, where the server's log of changes goes on.
   [ "$(sql "SELECT @@log_bin")" = 0 ] || options+=(--master-data=2)
   mariadb-dump "${server[@]}" "${options[@]}" --databases "${names[@]}" |

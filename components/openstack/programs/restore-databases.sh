@@ -1,17 +1,19 @@
 #!/bin/bash
 # Puts the databases of a restore point in the place of today's.
 #
-#   restore-databases.sh HOST FOLDER RESTORE [DATABASE...]      RESTORE: the name of this restore, which is done once
-#                                                               DATABASE: default is all
+#   restore-databases.sh SERVER FOLDER RESTORE [DATABASE...]      SERVER: --host=NAME or --socket=PATH
+#                                                                 RESTORE: the name of this restore, which is done once
+#                                                                 DATABASE: default is all
 #
 # They are loaded beside today's, under names of their own, and take the place of these in one statement, which a server
 # completes or takes back: whatever fails before leaves the cloud as it was.
 set -euo pipefail
-server=(--host="$1" --user=root) folder=$2 restore=$3
+server=("$1" --user=root) folder=$2 restore=$3
 bash "${0%/*}/wait-for-database.sh" "${server[@]}"
-sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
+# On standard input, because the statement that swaps the tables can exceed Linux's 128 KiB for one argument.
+sql() { mariadb "${server[@]}" --batch --skip-column-names <<<"$1"; }
 ending() { sql "SELECT schema_name FROM information_schema.schemata WHERE schema_name REGEXP '_$1$'"; }
-drop() { ending "$1" | while read -r name; do sql "DROP DATABASE \`$name\`" </dev/null; done; }
+drop() { ending "$1" | while read -r name; do sql "DROP DATABASE \`$name\`"; done; }
 
 # What an interrupted restore has left.
 drop restored
@@ -26,27 +28,33 @@ if [ -n "$ended" ]; then
   exit
 fi
 # As it was at the end of the log that belongs to it.
-[ ! -e "$folder/log.sql.zst" ] || bash "${0%/*}/load-restore-point.sh" "$folder" dump-databases.sh
+[ ! -e "$folder/log.sql.zst" ] || bash "${0%/*}/scratch-server.sh" "$folder" replay-log.sh
 
 # A statement is a line of its own in a dump, and line breaks in values are escaped.
+# Older dumps load each table in one transaction, which Galera rejects above wsrep_max_ws_size.
 # shellcheck disable=SC2016
 zstd --decompress --stdout "$folder/databases.sql.zst" |
   LC_ALL=C awk -v chosen="$(printf '`%s`' "${@:4}")" \
     '/^-- Current Database: / { skip = chosen != "``" && !index(chosen, $4) } !skip' |
-  LC_ALL=C sed --regexp-extended 's/^(CREATE DATABASE .*|USE )`([^`]+)`/\1`\2_restored`/' |
+  LC_ALL=C sed --regexp-extended 's/^(CREATE DATABASE .*|USE )`([^`]+)`/\1`\2_restored`/
+    s/^(SET @OLD_AUTOCOMMIT=@@AUTOCOMMIT, @@AUTOCOMMIT=)0;$/\11;/' |
   mariadb "${server[@]}"
 
 moves() {
   sql "SELECT CONCAT('\`$1\`.\`', table_name, '\` TO \`$2\`.\`', table_name, '\`') FROM information_schema.tables
     WHERE table_schema = '$1' AND table_type = 'BASE TABLE'"
 }
-all=$(ending restored | while read -r new; do
+# A database that was still empty at the time of the backup keeps its tables.
+filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '_restored$'")
+all=$(for new in $filled; do
   name=${new%_restored}
   character="CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci"
-  sql "CREATE DATABASE IF NOT EXISTS \`$name\` $character; CREATE DATABASE \`${name}_replaced\` $character" </dev/null
-  moves "$name" "${name}_replaced" </dev/null
-  moves "$new" "$name" </dev/null
+  sql "CREATE DATABASE IF NOT EXISTS \`$name\` $character; CREATE DATABASE \`${name}_replaced\` $character"
+  moves "$name" "${name}_replaced"
+  moves "$new" "$name"
 done | paste --serial --delimiters=,)
+
+bash "${0%/*}/advance-counters.sh" "${server[@]}"
 
 # Before the swap, so that the restore never looks finished without its keys. See restore-state.sh.
 sql "DROP TABLE IF EXISTS genestack.pending_restore;

@@ -72,6 +72,29 @@ test("an object store takes the place of the volume, with a key that its owner h
   });
 });
 
+test("a store may have a region and a private CA, and only that key of its Secret is mounted", () => {
+  const { jobs, files } = valuesOf({ target: { type: "s3", ...bucket, region: "eu-central-1" } });
+  const { env, volumes } = jobs!.before!;
+  const region = env!.find(({ name }) => name === "AWS_DEFAULT_REGION");
+  assert.deepEqual(region, { name: "AWS_DEFAULT_REGION", value: "eu-central-1" });
+  const { path, ...ca } = volumes!.ca!;
+  assert.deepEqual(ca, { secret: "store", keys: ["ca.crt"], optional: true });
+  assert.equal(JSON.parse(files["backup.json"]!).target.ca, `${path}/ca.crt`);
+});
+
+test("every pod mounts the scripts that its scripts run", () => {
+  const { jobs, cronJobs, workloads, files } = valuesOf({
+    target: { type: "s3", ...bucket },
+    restore: { point: "latest" },
+  });
+  for (const pod of [...Object.values(jobs!), ...Object.values(cronJobs!), workloads.log!]) {
+    const mounted = pod.volumes!.programs!.files!;
+    for (const script of mounted)
+      for (const [, called] of files[script]!.matchAll(/\$\{0%\/\*\}\/([\w-]+\.sh)/g))
+        assert.ok(mounted.includes(called!), `${script} runs ${called}`);
+  }
+});
+
 test("changes are saved as they come, where that outlives the cluster", () => {
   assert.deepEqual(valuesOf().workloads, {});
   const { log } = valuesOf({ target: { type: "s3", ...bucket }, restore: { point: "latest" } }).workloads;

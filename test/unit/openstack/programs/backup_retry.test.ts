@@ -7,9 +7,8 @@ let server: SecretServer;
 
 /** Runs a statement in a pod whose first connections are refused. Prints "retry" in place of each pause. */
 function runInPod(statement: string, refusals: number, deadline = 60) {
-  const program = `import socket, time, keys, restore_points
+  const program = `import socket, time, keys, backup_keys, restore_points
 keys.kubernetes_api.ACCOUNT = ${JSON.stringify(server.account)}
-restore_points.put_keys = lambda _: None
 keys.kubernetes_api.DEADLINE = ${deadline}
 time.sleep = lambda _: print("retry")
 connect, refusals = socket.create_connection, iter(range(${refusals}))
@@ -36,8 +35,8 @@ describe("A backup pod", { skip }, () => {
   test("retries refused connections to the Kubernetes API", async () => {
     for (const statement of [
       'keys.fill("backup-key", "key", "{hex}")',
-      'assert restore_points.read_secret("backup-key")["key"]',
-      'assert restore_points.wait_for_secret("backup-key")[1]["key"]',
+      'assert backup_keys.read_secret("backup-key")["key"]',
+      'assert backup_keys.wait_for_secret("backup-key")[1]["key"]',
     ]) {
       const { code, stdout, stderr } = await runInPod(statement, 2);
       assert.equal(code, 0, stderr);
@@ -46,8 +45,7 @@ describe("A backup pod", { skip }, () => {
   });
 
   test("does not retry a request that the Kubernetes API has rejected", async () => {
-    const statement =
-      'keys.kubernetes_api.read = lambda _: "wrong"; restore_points.read_secret("backup-key")';
+    const statement = 'keys.kubernetes_api.read = lambda _: "wrong"; backup_keys.read_secret("backup-key")';
     const { code, stdout, stderr } = await runInPod(statement, 0, 2);
     assert.deepEqual([code, stdout], [1, ""]);
     assert.match(stderr, /HTTP Error 401/);
@@ -56,8 +54,8 @@ describe("A backup pod", { skip }, () => {
   test("names the address and the likely cause at the deadline", async () => {
     const address = `127.0.0.1:${server.port}`;
     for (const [statement, peer] of [
-      ['restore_points.read_secret("backup-key")', "the Kubernetes API"],
-      [`restore_points.finish("", "${address}")`, "memcached"],
+      ['backup_keys.read_secret("backup-key")', "the Kubernetes API"],
+      [`restore_points.flush_cache("${address}")`, "memcached"],
     ] as const) {
       const { code, stderr } = await runInPod(statement, 1, 0);
       assert.equal(code, 1);

@@ -16,8 +16,8 @@ import { SecretServer } from "./secret-server";
 
 const skip = noPython || (spawnSync("zstd", ["--version"]).error ? "zstd not installed" : false);
 const mariadb = resolve(__dirname, "../../../fixtures/backups/mariadb.py");
-const backedUp = { 0: btoa("key in the backup") };
-const rotated = { 0: btoa("rotated key"), 1: btoa("another rotated key") };
+const backedUp = { key: btoa("key in the backup") };
+const rotated = { key: btoa("rotated key") };
 const at = "20261222T093000Z";
 
 let folder: string;
@@ -48,9 +48,9 @@ function installCommands(): void {
   install("mariadb", `exec python3 -S "${mariadb}" "$@"`);
   install(
     "image-python",
-    `exec python3 -c 'import sys, keys, restore_points
+    `exec python3 -c 'import sys, keys, backup_store, restore_points
 keys.kubernetes_api.ACCOUNT = "${secrets.account}"
-restore_points.CONFIGURATION = "${path("backup.json")}"
+backup_store.CONFIGURATION = "${path("backup.json")}"
 restore_points.main(*sys.argv[2:])' "$@"`,
   );
 }
@@ -127,7 +127,7 @@ const untouched = { error: undefined, swapped: false, wrote: false, keys: rotate
 describe("The restore Job", { skip }, () => {
   beforeEach(async () => {
     folder = mkdtempSync(join(tmpdir(), "genestack-restore-job-"));
-    secrets = await SecretServer.start("keystone-fernet-keys");
+    secrets = await SecretServer.start("heat-encryption");
     cache = createServer((socket) =>
       socket.once("data", () => {
         flushes++;

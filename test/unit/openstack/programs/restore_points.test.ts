@@ -6,6 +6,8 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
+  utimesSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -61,9 +63,9 @@ async function restorePoints(
   };
   writeFileSync(file, JSON.stringify(all));
   const program = [
-    "import keys, restore_points",
+    "import keys, time, backup_store, restore_points",
     `keys.kubernetes_api.ACCOUNT = ${JSON.stringify(server.account)}`,
-    `restore_points.CONFIGURATION = ${JSON.stringify(file)}`,
+    `backup_store.CONFIGURATION = ${JSON.stringify(file)}`,
     ...(full
       ? [
           "import errno, os",
@@ -71,9 +73,7 @@ async function restorePoints(
           "os.fsync = fsync",
         ]
       : []),
-    ...(meanwhile
-      ? [`def sleep(_):\n${meanwhile.replace(/^/gm, "  ")}`, "restore_points.time.sleep = sleep"]
-      : []),
+    ...(meanwhile ? [`def sleep(_):\n${meanwhile.replace(/^/gm, "  ")}`, "time.sleep = sleep"] : []),
     `restore_points.main(*${JSON.stringify(args)})`,
   ];
   return python(["-c", program.join("\n")], {
@@ -113,7 +113,7 @@ test("what was saved comes back, keys included", { skip }, async () => {
   assert.deepEqual(readFileSync(join(folders.work, "databases.sql.zst")), dump);
   const finished = await restorePoints(["finish", folders.work]);
   assert.equal(finished.code, 0, finished.stderr);
-  assert.deepEqual(server.data, { "kek.conf": btoa("the key of all keys") });
+  assert.deepEqual(server.data, { "kek.conf": btoa("the key of all keys"), more: btoa("since then") });
 });
 
 test("one service's data comes back with its own keys, and the others keep theirs", { skip }, async () => {
@@ -280,20 +280,34 @@ test("a volume that is full or away is named with a way out, and keeps what it h
   assert.deepEqual(readdirSync(folders.points), [point]);
 });
 
-/** Saves a copy of the databases, and the parts of its log as they come, until the program is stopped. */
-async function follow(parts: Record<string, string>, meanwhile = ""): Promise<string> {
-  const copy = join(folders.work, "20261222T090000Z");
+/** Writes a dump and parts of its log, as follow-databases.sh does. */
+function writeCopy(name: string, parts: Record<string, string>): string {
+  const copy = join(folders.work, name);
   mkdirSync(copy);
   writeFileSync(join(copy, "databases.tsv"), "keystone\t1024\n");
   writeFileSync(join(copy, "databases.sql.zst"), dump);
-  for (const [name, content] of Object.entries(parts)) writeFileSync(join(copy, `${name}.sql.zst`), content);
-  const { stdout, stderr } = await restorePoints(["follow", folders.work], {
-    meanwhile: `${meanwhile}\nraise KeyboardInterrupt`,
-  });
-  assert.match(stderr, /KeyboardInterrupt/);
-  // Whoever writes it begins anew.
-  assert.deepEqual(readdirSync(folders.work), []);
-  return /^(\S+): 1 databases/m.exec(stdout)![1]!;
+  writeFileSync(join(copy, "read"), "");
+  writeFileSync(join(folders.work, "saved"), "");
+  utimesSync(join(folders.work, "saved"), 0, 0);
+  for (const [part, content] of Object.entries(parts)) writeFileSync(join(copy, `${part}.sql.zst`), content);
+  return copy;
+}
+
+/** Runs the uploader until it has had two rounds after the upload of a dump. */
+async function upload(options: Options = {}): Promise<RunResult> {
+  const meanwhile = `import sys
+follower = sys._getframe(1).f_locals["follower"]
+follower.upload and follower.upload.result()
+sleep.rounds = getattr(sleep, "rounds", 0) + 1
+if sleep.rounds == 3: sys.exit()`;
+  const result = await restorePoints(["follow", folders.work], { ...options, meanwhile });
+  assert.equal(result.code, 0, result.stderr);
+  return result;
+}
+
+async function follow(parts: Record<string, string>): Promise<string> {
+  writeCopy("20261222T090000Z", parts);
+  return /^(\S+): 1 databases/m.exec((await upload()).stdout)![1]!;
 }
 
 /** Names for the parts of a log that begins now, one for each minute. */
@@ -351,15 +365,98 @@ test("a part of a log that is missing, or another one, is found", { skip }, asyn
   assert.equal((await fetchPoint("latest")).code, 0);
 });
 
-test("other keys begin another log, for what comes is encrypted with them", { skip }, async () => {
-  // The first time that it waits, between two looks at the copy.
-  const rotate = `import pathlib
-if restore_points.read_secrets() != {}:
-  restore_points.read_secrets = lambda: {}
-  return
-assert not list(pathlib.Path(${JSON.stringify(folders.work)}).glob("*Z")), "the log goes on"`;
-  await follow({}, rotate);
+const kekFile = (...keks: string[]) => ({
+  "kek.conf": btoa(`[simple_crypto_plugin]\n${keks.map((kek) => `kek = ${kek}\n`).join("")}`),
 });
+
+test("a log continues across a key rotation, and restores the new key too", { skip }, async () => {
+  server.data = kekFile("old");
+  const point = await follow({ [partNames(1)[0]!]: "changes" });
+  server.data = kekFile("new");
+  await upload();
+  assert.deepEqual(readdirSync(folders.points).sort(), [point, "log"]);
+  server.data = {};
+  assert.equal((await fetchPoint("latest")).code, 0);
+  await restorePoints(["finish", folders.work]);
+  assert.deepEqual(server.data, kekFile("old", "new"));
+});
+
+test(
+  "a log survives an outage of the store, during which it is not reported as saved",
+  { skip },
+  async () => {
+    const [first, second] = partNames(2);
+    const point = await follow({ [first!]: "before " });
+    const saved = join(folders.work, "saved");
+    utimesSync(saved, 0, 0);
+    writeFileSync(join(folders.work, "20261222T090000Z", `${second}.sql.zst`), "during");
+    const { stderr } = await upload({ target: { path: "/dev/full" } });
+    assert.match(stderr, /Cannot upload the log, will retry/);
+    assert.equal(statSync(saved).mtimeMs, 0);
+    await upload();
+    assert.ok(statSync(saved).mtimeMs > 0);
+    assert.match((await fetchPoint("latest")).stdout, RegExp(`^${point}`));
+    assert.equal(readFileSync(join(folders.work, "log.sql.zst"), "utf8"), "before during");
+  },
+);
+
+test("a log ends only once the next dump is in the store", { skip }, async () => {
+  await follow({});
+  const copies = () => readdirSync(folders.work).filter((name) => name.endsWith("Z"));
+  const dumpFile = join(writeCopy("20261223T090000Z", {}), "databases.sql.zst");
+  rmSync(dumpFile);
+  assert.match((await upload()).stderr, /Cannot upload the dump, will retry/);
+  assert.equal(copies().length, 2);
+  writeFileSync(dumpFile, dump);
+  await upload();
+  assert.deepEqual(copies(), ["20261223T090000Z"]);
+});
+
+test("unreadable backups are listed as such, and hide no other", { skip }, async () => {
+  const cut = await age(await save(), 3);
+  writeFileSync(join(folders.points, cut, "point.json"), "{");
+  const foreign = await age(await save({ BACKUP_KEY: "another" }), 2);
+  const good = await age(await save(), 1);
+  const { code, stdout } = await restorePoints(["list"]);
+  const [first, ...others] = stdout
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+  assert.deepEqual([code, first.name, first.why], [0, good, "by hand"]);
+  assert.deepEqual(others, [
+    { name: foreign, unreadable: `restore point ${foreign} was encrypted with another key` },
+    { name: cut, unreadable: `restore point ${cut} is damaged: point.json is not what was written` },
+  ]);
+  await save({ BACKUP_KEY: "another" });
+  assert.match((await fetchPoint("latest")).stdout, RegExp(`^${good}`));
+  writeFileSync(join(folders.points, await save(), "point.json"), "{");
+  assert.match((await fetchPoint("latest")).stderr, RegExp(`is damaged: .*\n  remedy: restore ${good}`));
+});
+
+test("retention leaves the backups of another key", { skip }, async () => {
+  const foreign = await age(await save({ BACKUP_KEY: "another" }), 30);
+  const own = await save({ KEEP_POINTS: "1", KEEP_DAYS: "0" });
+  assert.deepEqual(readdirSync(folders.points).sort(), [foreign, own]);
+});
+
+test(
+  "clouds that share a store record their own releases; one alone reads the common record",
+  { skip },
+  async () => {
+    const before = async (cloud: string, keystone: string) => {
+      writeFileSync(join(folders.work, "databases.tsv"), "keystone\t1024\n");
+      writeFileSync(join(folders.work, "databases.sql.zst"), dump);
+      await restorePoints(["before", folders.work], { cloud, releases: { keystone } });
+      return JSON.parse((await restorePoints(["list"])).stdout.split("\n")[0]!).releases.keystone;
+    };
+    await before("a", "2025.1");
+    // As an earlier version writes it.
+    writeFileSync(join(folders.points, "tables/releases.json"), JSON.stringify(releases));
+    assert.equal(await before("a", "2024.1"), "2024.1");
+    await before("b", "2025.1");
+    assert.equal(await before("a", "2025.1"), "2024.1");
+  },
+);
 
 test("a cloud without databases has nothing to save", { skip }, async () => {
   writeFileSync(join(folders.work, "databases.tsv"), "");

@@ -49,7 +49,7 @@ for (const command of [
   ["follow-databases.sh", "work", "--host=database"],
   ["count-rows.sh", "20261222T093000Z", "--host=database"],
   ["restore-state.sh", "check", "database", "latest", "finished"],
-  ["restore-databases.sh", "database", "work", "latest"],
+  ["restore-databases.sh", "--host=database", "work", "latest"],
 ])
   test(`${command[0]} names the address and the likely cause at the deadline`, async () => {
     const { code, output } = await connect(command, [refused], 0);

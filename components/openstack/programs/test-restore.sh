@@ -1,9 +1,12 @@
 #!/bin/bash
-# Has a server check every table, and that the rows are there which others name, and says how many tables there are.
+# Restores a fetched backup with the script of a real restore, then checks every table and foreign key. Runs under
+# scratch-server.sh.
 #
-#   check-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server; FOLDER is not used
+#   test-restore.sh FOLDER --socket=PATH
 set -euo pipefail
-server=("${@:2}")
+folder=$1 socket=$2
+server=("$socket" --user=root)
+bash "${0%/*}/restore-databases.sh" "$socket" "$folder" "restore test" >/dev/null
 
 # It says what is wrong, and ends well nevertheless.
 wrong=$(mariadb-check "${server[@]}" --all-databases --check --extended --silent)
@@ -24,4 +27,4 @@ wrong=$(sql <<<"$keys")
 
 sql <<<"
   SELECT CONCAT(COUNT(DISTINCT table_schema), ' databases with ', COUNT(*), ' tables: loaded and checked')
-  FROM information_schema.tables WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')"
+  FROM information_schema.tables WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')"

@@ -1,0 +1,78 @@
+"""Reads and writes point.json, which describes a backup. It is written last: a folder without it is an unfinished backup."""
+
+import hmac
+import json
+import pathlib
+
+from backup_crypto import key_id, seal
+from backup_store import backups, configuration
+
+MANIFEST = "point.json"
+# The format of a backup's name.
+TIME = "%Y%m%dT%H%M%SZ"
+# Reasons for a backup. Stored manifests hold these texts.
+FOLLOWED = "to begin the log"
+BEFORE_RESTORE = "before the restore"
+
+
+class Unreadable(Exception):
+    remedy: str
+
+
+class Damaged(Unreadable):
+    def __init__(self, point: str, file: str) -> None:
+        super().__init__(f"restore point {point} is damaged: {file} is not what was written")
+        self.remedy = "choose another one"
+
+
+class OtherKey(Unreadable):
+    def __init__(self, point: str) -> None:
+        super().__init__(f"restore point {point} was encrypted with another key")
+        self.remedy = f"put the key that it was made with into the Secret {configuration()['keySecret']}"
+
+
+def seal_of(manifest: dict) -> str:
+    return seal(json.dumps(manifest, sort_keys=True))
+
+
+def write(point: str, manifest: dict, work: pathlib.Path) -> None:
+    keyed = {**manifest, "key": key_id()}
+    (work / MANIFEST).write_text(json.dumps({**keyed, "seal": seal_of(keyed)}))
+    backups().write(f"{point}/{MANIFEST}", work / MANIFEST)
+
+
+def read(point: str) -> dict:
+    with backups().open(f"{point}/{MANIFEST}") as file:
+        content = file.read()
+    try:
+        manifest = json.loads(content)
+        written, key = manifest.pop("seal"), manifest["key"]
+        is_authentic = hmac.compare_digest(written, seal_of(manifest))
+    except (ValueError, KeyError, TypeError, AttributeError):
+        raise Damaged(point, MANIFEST) from None
+    if key != key_id():
+        raise OtherKey(point)
+    if not is_authentic:
+        raise Damaged(point, MANIFEST)
+    return manifest
+
+
+def finished() -> list[str]:
+    """The names of all backups in the store, oldest first."""
+    return sorted(file.split("/")[0] for file in backups().files() if file.endswith(f"/{MANIFEST}"))
+
+
+def read_all() -> dict[str, dict | Unreadable]:
+    """By name, oldest first."""
+    manifests: dict[str, dict | Unreadable] = {}
+    for point in finished():
+        try:
+            manifests[point] = read(point)
+        except Unreadable as error:
+            manifests[point] = error
+    return manifests
+
+
+def is_own(manifest: dict | Unreadable) -> bool:
+    """Clouds that share a bucket differ in their domain or their key."""
+    return isinstance(manifest, dict) and manifest["cloud"] == configuration()["cloud"]

@@ -1,0 +1,41 @@
+"""Deletes the expired backups of this cloud, and what interrupted backups left behind a day or more ago."""
+
+import calendar
+import sys
+import time
+
+import backup_log
+import backup_manifest
+from backup_store import backups, remedy_for
+
+
+def prune(keep_points: int, keep_days: int) -> None:
+    """A failure is only a warning, because the credentials may not be allowed to delete."""
+    try:
+        for point in expired(keep_points, keep_days):
+            # The manifest goes first, so that an interruption leaves an unfinished backup rather than a damaged one.
+            backups().delete(f"{point}/{backup_manifest.MANIFEST}")
+            backup_log.delete(point)
+            backups().delete_folder(point)
+            print(f"{point}: deleted")
+    except Exception as error:
+        if not remedy_for(error):
+            raise
+        remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
+        print(f"Warning: cannot delete expired backups: {error}\n  remedy: {remedy}", file=sys.stderr)
+
+
+def expired(keep_points: int, keep_days: int) -> list[str]:
+    folders = {file.split("/")[0] for file in backups().files()}
+    manifests = backup_manifest.read_all()
+    own = [point for point, manifest in manifests.items() if backup_manifest.is_own(manifest)]
+    old = [point for point in own[:-keep_points] if is_older(point, keep_days)]
+    return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
+
+
+def is_older(point: str, days: int) -> bool:
+    try:
+        created = calendar.timegm(time.strptime(point, backup_manifest.TIME))
+    except ValueError:
+        return False  # The folder is not a backup.
+    return time.time() - created > days * 86400

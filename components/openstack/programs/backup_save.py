@@ -1,0 +1,66 @@
+"""Uploads what dump-databases.sh has written, together with the keys, as a backup."""
+
+import contextlib
+import json
+import pathlib
+import time
+
+import backup_keys
+import backup_manifest
+import backup_releases
+from backup_crypto import digest, file_digest, openssl
+from backup_store import backups, configuration
+
+
+def save(work: pathlib.Path, why: str) -> str | None:
+    """Returns the name of the backup. Can be called again after a failure."""
+    listing = work / "databases.tsv"
+    databases = dict(line.split("\t") for line in listing.read_text().splitlines())
+    if not databases:
+        print("there are no databases yet, and nothing to save")
+        return None
+    secrets = backup_keys.read_secrets()
+    (work / "keys.json").write_text(json.dumps(secrets))
+    files = {f"{name}.enc": encrypt(work / name) for name in ["databases.sql.zst", "keys.json"]}
+    manifest = {
+        "cloud": configuration()["cloud"],
+        "why": why,
+        "releases": backup_releases.read(),
+        "databases": {name: int(size) for name, size in databases.items()},
+        "files": files,
+    }
+    # The listing is written just before the dump takes its snapshot.
+    point = reserve_name(int(listing.stat().st_mtime))
+    try:
+        for name, expected in files.items():
+            upload(point, work / name, expected)
+        backup_manifest.write(point, manifest, work)
+    except BaseException:
+        # If this fails too, retention deletes the leftovers a day later.
+        with contextlib.suppress(Exception):
+            backups().delete_folder(point)
+        raise
+    size = sum((work / name).stat().st_size for name in files)
+    print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
+    return point
+
+
+def encrypt(file: pathlib.Path) -> str:
+    """Returns the digest of the encrypted file, which an earlier attempt may have written."""
+    encrypted = file.with_name(f"{file.name}.enc")
+    if file.exists():
+        openssl(file, encrypted, "-e")
+    return file_digest(encrypted)
+
+
+def reserve_name(seconds: int) -> str:
+    while not backups().reserve(name := time.strftime(backup_manifest.TIME, time.gmtime(seconds))):
+        seconds += 1
+    return name
+
+
+def upload(point: str, file: pathlib.Path, expected: str) -> None:
+    backups().write(f"{point}/{file.name}", file)
+    with backups().open(f"{point}/{file.name}") as stored:
+        if digest(stored) != expected:
+            raise backup_manifest.Damaged(point, file.name)
