@@ -1,7 +1,7 @@
 import { messageOf } from "../components/error";
 import { type Command, parse, UsageError } from "./command";
 import { type Findings, findOrphans, type Orphan } from "./orphans/find";
-import { confirm } from "./restore";
+import { confirm, requireTerminal } from "./update/prompt";
 
 export const orphans: Command = {
   summary: "list or remove instances, volumes and images that a restore left without a database record",
@@ -56,7 +56,10 @@ async function removeOrphans(yes: boolean): Promise<number> {
   console.log(
     `Orphans to delete: ${listed.length}. Instances are powered off. No backup contains their data.`,
   );
-  if (!yes && !(await confirm())) return 1;
+  if (!yes) {
+    requireTerminal("pass --yes");
+    if (!(await confirm("Delete them?"))) return 1;
+  }
   // The prompt may have been open for long.
   const current = removable(await findOrphans());
   let code = 0;

@@ -4,6 +4,7 @@ import { pointName, restorable } from "../../settings/backup";
 import { textOf } from "../backup";
 import { parse, UsageError } from "../command";
 import { settingsOf } from "../images/stack";
+import { printOrphans } from "../orphans";
 import { findSchedule, lossSince, noBackups, restorePoints, tryRestorePoint } from "../restore-points";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
@@ -13,6 +14,7 @@ import { requireTerminal } from "../update/prompt";
 import { withRestore, withSetting } from "../update/stack-file";
 import { findTarget, type Target } from "../update/target";
 import { chooseBackup } from "./choose";
+import { reconcile } from "./reconcile";
 
 export async function runRestore(args: string[]): Promise<number> {
   const { values, positionals } = parse(args, {
@@ -36,7 +38,10 @@ export async function runRestore(args: string[]): Promise<number> {
     edit: (file: string) => withRestore(file, point, services),
     baseline: values["allow-changes"] ? undefined : baselineOf(target),
   };
-  return (await applyChange(target, change, values.yes)) ? 0 : 1;
+  if (!(await applyChange(target, change, values.yes))) return 1;
+  if (!services) await reconcile();
+  else if (services.includes("glance")) await printOrphans();
+  return 0;
 }
 
 async function drill(): Promise<number> {

@@ -25,6 +25,7 @@ export interface Rollback {
   baseline?: string;
   /** Migration Jobs of the releases to leave. */
   newerJobs: KubeObject[];
+  restoresData: boolean;
 }
 
 /** Plans the return to an update, and refuses what cannot be done. Changes nothing. */
@@ -63,6 +64,7 @@ export async function prepareRollback(target: Target, number: number): Promise<R
     edit: () => (data ? withRestore(edited, data.backup) : edited),
     baseline: isSettled ? withSettingsOf(file, last, defaults) : undefined,
     newerJobs,
+    restoresData: data !== undefined,
   };
 }
 

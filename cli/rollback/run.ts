@@ -1,4 +1,5 @@
 import { parse, UsageError } from "../command";
+import { reconcile } from "../restore/reconcile";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
 import { updateOptions } from "../update/options";
@@ -15,7 +16,7 @@ export async function runRollback(args: string[]): Promise<number> {
       remedy: "genestack history",
     });
   const target = await findTarget(await chooseStack(values.stack));
-  const { text, edit, baseline, newerJobs } = await prepareRollback(target, Number(number));
+  const { text, edit, baseline, newerJobs, restoresData } = await prepareRollback(target, Number(number));
   console.log(text);
   if (!values.yes) requireTerminal("pass --yes");
   const change = {
@@ -26,5 +27,6 @@ export async function runRollback(args: string[]): Promise<number> {
   };
   if (!(await applyChange(target, change, values.yes))) return 1;
   await deleteJobs(newerJobs);
+  if (restoresData) await reconcile();
   return 0;
 }

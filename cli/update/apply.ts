@@ -6,7 +6,7 @@ import { stackFolder } from "../stack";
 import { interruptible } from "./interrupt";
 import { passphraseEnvironment } from "./passphrase";
 import { checkPreviews } from "./preview";
-import { ask } from "./prompt";
+import { confirm } from "./prompt";
 import { withSetting } from "./stack-file";
 import type { Target } from "./target";
 
@@ -42,8 +42,8 @@ export const applyChange = (target: Target, change: Change, yes: boolean): Promi
       await checkPreviews(pulumi, { planned, baseline: change.baseline }, flags).finally(() =>
         signal.throwIfAborted(),
       );
-      const question = `${change.verb} stack "${stack}" on cluster "${context}"? Type "yes" to continue: `;
-      if (!yes && (await ask(question, signal)).trim().toLowerCase() !== "yes") return false;
+      const question = `${change.verb} stack "${stack}" on cluster "${context}"?`;
+      if (!yes && !(await confirm(question, signal))) return false;
 
       if (change.prepare) undo.push(await change.prepare());
       signal.throwIfAborted();

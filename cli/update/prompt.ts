@@ -6,8 +6,14 @@ export function requireTerminal(remedy: string): void {
   if (!process.stdin.isTTY) throw new UsageError("cannot prompt because stdin is not a terminal", { remedy });
 }
 
+/** Whether the user answers a question with "yes". */
+export async function confirm(question: string, signal?: AbortSignal): Promise<boolean> {
+  const answer = await ask(`${question} Type "yes" to continue: `, signal);
+  return answer.trim().toLowerCase() === "yes";
+}
+
 /** Reads a line from the terminal. Ctrl-C, Ctrl-D and the signal reject with Interrupted. */
-export function ask(question: string, signal: AbortSignal, { hidden = false } = {}): Promise<string> {
+export function ask(question: string, signal?: AbortSignal, { hidden = false } = {}): Promise<string> {
   const output = hidden ? new Writable({ write: (_chunk, _encoding, done) => done() }) : process.stderr;
   const terminal = createInterface({ input: process.stdin, output, terminal: true, signal });
   if (hidden) process.stderr.write(question);
