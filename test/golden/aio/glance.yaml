@@ -929,7 +929,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-metadefs-65e6f0588f1e
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-metadefs-c6cd81bce7c4
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -941,7 +941,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-metadefs-65e6f0588f1e
+  name: glance-metadefs-c6cd81bce7c4
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -967,6 +967,10 @@ spec:
       automountServiceAccountToken: false
       containers:
         - command:
+            - /var/lib/openstack/bin/python
+            - /programs/seed.py
+            - OS_DATABASE__CONNECTION
+            - metadef_namespaces
             - /var/lib/openstack/bin/glance-manage
             - db_load_metadefs
             - /var/lib/openstack/etc/glance/metadefs
@@ -1021,6 +1025,9 @@ spec:
               name: tmp
             - mountPath: /etc/glance
               name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
               readOnly: true
             - mountPath: /var/lib/glance
               name: state
@@ -1102,6 +1109,9 @@ spec:
             - mountPath: /etc/glance
               name: config
               readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
             - mountPath: /var/lib/glance
               name: state
       restartPolicy: Never
@@ -1132,6 +1142,11 @@ spec:
             sources:
               - configMap:
                   name: glance-api-conf-7d828bbe9182
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: glance-seed-py-cd792aef1707
         - emptyDir: {}
           name: state
 ---
@@ -1819,6 +1834,49 @@ metadata:
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
   name: glance-register-programs-50da4ae2c0cb
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-seed-py-cd792aef1707
+apiVersion: v1
+data:
+  seed.py: |
+    """Runs a command that fills a table with defaults, unless the table has ever had a row.
+
+    The table's AUTO_INCREMENT tells: it outlives deleted rows, and is part of every backup.
+
+    Usage: seed.py VARIABLE TABLE COMMAND...    VARIABLE: the environment variable with the database's URL
+    """
+
+    import os
+    import subprocess
+    import sys
+
+    import sqlalchemy
+
+    NEXT_ID = "SELECT auto_increment FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = :name"
+
+
+    def main(variable: str, table: str, *command: str) -> None:
+        with sqlalchemy.create_engine(os.environ[variable]).connect() as connection:
+            next_id = connection.execute(sqlalchemy.text(NEXT_ID), {"name": table}).scalar_one()
+        if next_id > 1:
+            print(f"Table {table} was filled before. Nothing to do.", flush=True)
+            return
+        subprocess.run(command, check=True)
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: glance
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: glance
+    app.kubernetes.io/part-of: genestack
+  name: glance-seed-py-cd792aef1707
   namespace: openstack
 ---
 # kubernetes:core/v1:PersistentVolumeClaim glance-chart/PersistentVolumeClaim/openstack/glance-images

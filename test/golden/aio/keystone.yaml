@@ -819,7 +819,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-bootstrap-faf17600545e
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-bootstrap-e9b81fc90317
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -831,7 +831,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-bootstrap-faf17600545e
+  name: keystone-bootstrap-e9b81fc90317
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1033,7 +1033,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-bootstrap-py-e0787fcefc3d
+                  name: keystone-bootstrap-py-3b7d1ec023ee
         - emptyDir: {}
           name: state
 ---
@@ -1932,7 +1932,7 @@ metadata:
   name: keystone-api-programs-0167dadf2b4a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-py-e0787fcefc3d
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-py-3b7d1ec023ee
 apiVersion: v1
 data:
   bootstrap.py: |
@@ -1967,11 +1967,26 @@ data:
 
         def bootstrap(self) -> None:
             self.exempt_admin()
-            super().bootstrap()
+            # The service catalog is the last step of Keystone's bootstrap.
+            if any(service["type"] == "identity" for service in ProviderAPIs.catalog_api.list_services()):
+                self.update()
+            else:
+                super().bootstrap()
             # At first there was no such user before.
             self.exempt_admin()
             for domain in self.domains:
                 ensure_domain(domain)
+
+        def update(self) -> None:
+            """Keystone's steps, without those that would reset the default roles and what they imply."""
+            self._bootstrap_default_domain()
+            self._bootstrap_project()
+            self._bootstrap_admin_user()
+            self.admin_role_id = self._ensure_role_exists(self.admin_role_name)["id"]
+            self._bootstrap_project_role_assignment()
+            self._bootstrap_system_role_assignment()
+            self._bootstrap_region()
+            self._bootstrap_catalog()
 
         def exempt_admin(self) -> None:
             users = ProviderAPIs.identity_api
@@ -2021,7 +2036,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-bootstrap-py-e0787fcefc3d
+  name: keystone-bootstrap-py-3b7d1ec023ee
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-conf-4e14a516fe5d

@@ -727,7 +727,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: neutron-ovn-repair-programs-86558ef6e939
+                      name: neutron-ovn-repair-programs-d41e7da762d8
             - emptyDir: {}
               name: state
   schedule: 2-59/5 * * * *
@@ -1593,9 +1593,60 @@ metadata:
   name: neutron-ovn-metadata-agent-ini-1eac7d869711
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-86558ef6e939
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-d41e7da762d8
 apiVersion: v1
 data:
+  northbound.py: |
+    """A client for OVN's northbound database, whose servers are in OS_OVN__OVN_NB_CONNECTION."""
+
+    import contextlib
+    import json
+    import os
+    import socket
+    import ssl
+    import sys
+    import urllib.parse
+
+
+    def transact(identity: str, operation: dict) -> dict:
+        """The result of one operation, from the first server that answers."""
+        for server in os.environ["OS_OVN__OVN_NB_CONNECTION"].split(","):
+            try:
+                answer = send(server, identity, operation)
+            except OSError as error:
+                print(f"{server}: {error}", flush=True)
+                continue
+            # A failed commit is reported after the operation's own result.
+            if answer.get("error") or any("error" in result for result in answer["result"]):
+                sys.exit(f"{server} rejected the transaction: {answer}")
+            return answer["result"][0]
+        sys.exit("no server of OVN's northbound database answers")
+
+
+    def send(server: str, identity: str, operation: dict) -> dict:
+        """https://www.rfc-editor.org/rfc/rfc7047#section-4.1.3"""
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        # Servers and clients trust whoever has the same key and certificate, whatever the name.
+        tls.check_hostname = False
+        tls.load_verify_locations(identity)
+        tls.load_cert_chain(identity)
+        request = {"id": 0, "method": "transact", "params": ["OVN_Northbound", operation]}
+        address = urllib.parse.urlsplit(server.replace(":", "://", 1))
+        connection = socket.create_connection((address.hostname, address.port), timeout=30)
+        with connection, tls.wrap_socket(connection) as stream:
+            stream.sendall(json.dumps(request).encode())
+            return read_answer(stream)
+
+
+    def read_answer(stream: ssl.SSLSocket) -> dict:
+        """One JSON object. The server does not say its length, and keeps the connection open."""
+        text = b""
+        while part := stream.recv(1 << 20):
+            text += part
+            if text.endswith(b"}"):
+                with contextlib.suppress(ValueError):
+                    return json.loads(text)
+        raise ConnectionError("closed the connection")
   ovn-addresses.sh: |
     #!/bin/sh
     # Runs a program that speaks to OVN's databases:
@@ -1644,16 +1695,12 @@ data:
                                                 OS_DATABASE__CONNECTION and OS_OVN__OVN_NB_CONNECTION say where both are
     """
 
-    import contextlib
-    import json
     import os
-    import socket
-    import ssl
     import subprocess
     import sys
     import time
-    import urllib.parse
 
+    import northbound
     import sqlalchemy
 
     # Seconds after which a network that was just being made or deleted is in both databases, or in neither.
@@ -1667,43 +1714,9 @@ data:
 
 
     def in_ovn(identity: str) -> set[str]:
-        """As names of logical switches, neutron-ID, from the first server that answers."""
-        servers = os.environ["OS_OVN__OVN_NB_CONNECTION"].split(",")
-        for server in servers:
-            try:
-                rows = select(server, identity, "Logical_Switch", "name")
-            except OSError as error:
-                print(f"{server}: {error}", flush=True)
-                continue
-            return {row["name"].removeprefix("neutron-") for row in rows}
-        sys.exit("no server of OVN's northbound database answers")
-
-
-    def select(server: str, identity: str, table: str, column: str) -> list[dict]:
-        """https://www.rfc-editor.org/rfc/rfc7047#section-4.1.3"""
-        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        # Servers and clients trust whoever has the same key and certificate, whatever the name.
-        tls.check_hostname = False
-        tls.load_verify_locations(identity)
-        tls.load_cert_chain(identity)
-        operation = {"op": "select", "table": table, "where": [], "columns": [column]}
-        request = {"id": 0, "method": "transact", "params": ["OVN_Northbound", operation]}
-        address = urllib.parse.urlsplit(server.replace(":", "://", 1))
-        connection = socket.create_connection((address.hostname, address.port), timeout=30)
-        with connection, tls.wrap_socket(connection) as stream:
-            stream.sendall(json.dumps(request).encode())
-            return read_answer(stream)["result"][0]["rows"]
-
-
-    def read_answer(stream: ssl.SSLSocket) -> dict:
-        """One JSON object. The server does not say its length, and keeps the connection open."""
-        text = b""
-        while part := stream.recv(1 << 20):
-            text += part
-            if text.endswith(b"}"):
-                with contextlib.suppress(ValueError):
-                    return json.loads(text)
-        raise ConnectionError("closed the connection")
+        """As names of logical switches, neutron-ID."""
+        select = {"op": "select", "table": "Logical_Switch", "where": [], "columns": ["name"]}
+        return {row["name"].removeprefix("neutron-") for row in northbound.transact(identity, select)["rows"]}
 
 
     def main(identity: str, *command: str) -> None:
@@ -1731,7 +1744,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-ovn-repair-programs-86558ef6e939
+  name: neutron-ovn-repair-programs-d41e7da762d8
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-3016c4eee626

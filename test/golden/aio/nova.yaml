@@ -3889,7 +3889,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-bd6eff18193e
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-4ec95e41ac14
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3901,7 +3901,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-flavors-bd6eff18193e
+  name: nova-flavors-4ec95e41ac14
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3914,6 +3914,7 @@ spec:
   template:
     metadata:
       annotations:
+        genestack.io/secret-nova-database: [unknown]
         genestack.io/secret-nova-keystone: [unknown]
         genestack.io/secret-nova-queue: [unknown]
       labels:
@@ -3927,10 +3928,21 @@ spec:
       containers:
         - command:
             - /var/lib/openstack/bin/python
+            - /programs/seed.py
+            - OS_API_DATABASE__CONNECTION
+            - flavors
+            - /var/lib/openstack/bin/python
             - /programs/flavors.py
             - /etc/nova/nova.conf
             - RegionOne
           env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova_api?charset=utf8mb4
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -4025,9 +4037,17 @@ spec:
               done
             - await-connections
             - "120"
+            - database.openstack.svc:3306
             - keystone-api.openstack.svc:5000
             - nova-api.openstack.svc:8774
           env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova_api?charset=utf8mb4
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -4129,7 +4149,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-flavors-programs-bf5d902de0ef
+                  name: nova-flavors-programs-2d89ed57d189
         - emptyDir: {}
           name: state
 ---
@@ -5147,11 +5167,11 @@ metadata:
   name: nova-cryptsetup-5feec222e03b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-flavors-programs-bf5d902de0ef
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-flavors-programs-2d89ed57d189
 apiVersion: v1
 data:
   flavors.py: |
-    """Makes the usual flavors, sizes that servers may have, in a cloud that has none at all.
+    """Creates the default flavors.
 
     Usage: flavors.py CONFIGURATION REGION
     """
@@ -5172,10 +5192,6 @@ data:
 
     def main(configuration: str, region: str) -> None:
         compute = own_user.api(configuration, region, "compute")
-        # Private ones as well.
-        if compute.get("/flavors", params={"is_public": "None"}).json()["flavors"]:
-            print("there are flavors already, nothing to do", flush=True)
-            return
         for name, (ram, disk, vcpus) in FLAVORS.items():
             compute.post("/flavors", json={"flavor": {"name": name, "ram": ram, "disk": disk, "vcpus": vcpus}})
             print(f"created flavor {name}", flush=True)
@@ -5218,6 +5234,34 @@ data:
             connect_retries=5,
             status_code_retries=5,
         )
+  seed.py: |
+    """Runs a command that fills a table with defaults, unless the table has ever had a row.
+
+    The table's AUTO_INCREMENT tells: it outlives deleted rows, and is part of every backup.
+
+    Usage: seed.py VARIABLE TABLE COMMAND...    VARIABLE: the environment variable with the database's URL
+    """
+
+    import os
+    import subprocess
+    import sys
+
+    import sqlalchemy
+
+    NEXT_ID = "SELECT auto_increment FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = :name"
+
+
+    def main(variable: str, table: str, *command: str) -> None:
+        with sqlalchemy.create_engine(os.environ[variable]).connect() as connection:
+            next_id = connection.execute(sqlalchemy.text(NEXT_ID), {"name": table}).scalar_one()
+        if next_id > 1:
+            print(f"Table {table} was filled before. Nothing to do.", flush=True)
+            return
+        subprocess.run(command, check=True)
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
 immutable: true
 kind: ConfigMap
 metadata:
@@ -5227,7 +5271,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-flavors-programs-bf5d902de0ef
+  name: nova-flavors-programs-2d89ed57d189
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-iscsiadm-ee9c045f4a96

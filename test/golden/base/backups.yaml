@@ -35,9 +35,9 @@ spec:
           containers:
             - command:
                 - bash
-                - /programs/load-restore-point.sh
+                - /programs/scratch-server.sh
                 - /var/lib/backup
-                - check-databases.sh
+                - test-restore.sh
               env:
                 - name: BACKUP_KEY
                   valueFrom:
@@ -150,7 +150,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-57bc8a96f427
+                      name: backup-drill-programs-7a427a29cc06
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -330,7 +330,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-671bf08c995b
+                      name: backup-before-programs-bf50f12f4716
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -338,7 +338,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-26ea08e575cf
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-8ee78ae809ad
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -350,7 +350,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-26ea08e575cf
+  name: backup-before-8ee78ae809ad
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -500,7 +500,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-671bf08c995b
+                  name: backup-before-programs-bf50f12f4716
         - emptyDir: {}
           name: work
 ---
@@ -596,9 +596,570 @@ spec:
               - configMap:
                   name: backup-key-programs-56357d3494f0
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-671bf08c995b
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-bf50f12f4716
 apiVersion: v1
 data:
+  backup_crypto.py: |
+    """Encrypts and authenticates the files of a backup with BACKUP_KEY."""
+
+    import hashlib
+    import hmac
+    import os
+    import pathlib
+    import subprocess
+    from typing import BinaryIO
+
+    from backup_store import CHUNK
+
+
+    def openssl(source: pathlib.Path, result: pathlib.Path, *options: str) -> None:
+        """Encrypts or decrypts a file, and deletes the source."""
+        command = ["openssl", "enc", *options, "-aes-256-ctr", "-pbkdf2", "-pass", "env:BACKUP_KEY"]
+        subprocess.run([*command, "-in", source, "-out", result], check=True)
+        source.unlink()
+
+
+    def digest(source: BinaryIO) -> str:
+        found = hashlib.sha256()
+        while chunk := source.read(CHUNK):
+            found.update(chunk)
+        return found.hexdigest()
+
+
+    def file_digest(path: pathlib.Path) -> str:
+        with path.open("rb") as file:
+            return digest(file)
+
+
+    def seal(text: str) -> str:
+        return hmac.new(os.environb[b"BACKUP_KEY"], text.encode(), "sha256").hexdigest()
+
+
+    def key_id() -> str:
+        return seal("key")[:12]
+  backup_fetch.py: |
+    """Selects a backup, and downloads, verifies and decrypts it for restore-databases.sh."""
+
+    import bisect
+    import json
+    import pathlib
+    import sys
+
+    import backup_keys
+    import backup_log
+    import backup_manifest
+    from backup_crypto import file_digest, openssl
+    from backup_keys import Data
+    from backup_manifest import Damaged, Unreadable
+    from backup_store import backups, configuration, download
+
+    Manifests = dict[str, dict | Unreadable]
+    # A backup, and the parts of its log to replay.
+    Choice = tuple[str, list[str]]
+
+
+    def fetch(asked: str, folder: str, *services: str) -> None:
+        work = pathlib.Path(folder)
+        point, log = choose(asked)
+        manifest = backup_manifest.read(point)
+        check_use(point, manifest, services)
+        for name, expected in manifest["files"].items():
+            download(backups(), f"{point}/{name}", work / name)
+            if file_digest(work / name) != expected:
+                raise Damaged(point, name)
+            openssl(work / name, (work / name).with_suffix(""), "-d")
+        secrets = json.loads((work / "keys.json").read_text())
+        if log:
+            backup_log.fetch_parts(point, log, work)
+            (work / "log-end").write_text(asked)
+            secrets = with_logged_keys(secrets, backup_log.fetch_keys(point, work), asked)
+        if services:
+            prefixes = tuple(f"{service}-" for service in services)
+            secrets = {name: data for name, data in secrets.items() if name.startswith(prefixes)}
+        (work / "keys.json").write_text(json.dumps(secrets))
+        print(f"{point}: is what was written{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
+
+
+    def choose(asked: str) -> Choice:
+        manifests = backup_manifest.read_all()
+        if asked in manifests:
+            return asked, []
+        # A backup taken before a restore holds the data that somebody wanted to replace.
+        logs = {
+            point: backup_log.parts(point) if manifest["why"] == backup_manifest.FOLLOWED else []
+            for point, manifest in manifests.items()
+            if backup_manifest.is_own(manifest) and not manifest["why"].startswith(backup_manifest.BEFORE_RESTORE)
+        }
+        if asked == "latest":
+            return choose_latest(manifests, logs)
+        for point, log in reversed(logs.items()):
+            times = [backup_log.time_of(part) for part in log]
+            if log and point <= asked <= times[-1]:
+                # The replay stops within the last part.
+                return point, log[: bisect.bisect_left(times, asked) + 1]
+        known = ", ".join(point for point, manifest in manifests.items() if backup_manifest.is_own(manifest))
+        sys.exit(f"there is no restore point {asked}\n  remedy: choose one of {known or 'none: there are none'}")
+
+
+    def choose_latest(manifests: Manifests, logs: dict[str, list[str]]) -> Choice:
+        if not logs:
+            # Most likely the key or the domain is wrong, which the checks of that backup report.
+            others = [point for point, manifest in manifests.items() if not backup_manifest.is_own(manifest)]
+            if others:
+                return others[-1], []
+            sys.exit("there is no restore point yet\n  remedy: genestack backup")
+        end, point = max((backup_log.time_of(log[-1]) if log else point, point) for point, log in logs.items())
+        for name, manifest in manifests.items():
+            # Falling back silently would lose more data than the user expects.
+            if name > end and isinstance(manifest, Damaged):
+                sys.exit(f"{manifest}\n  remedy: restore {end}, the latest readable state, or take a new backup")
+        return point, logs[point]
+
+
+    def with_logged_keys(dumped: dict[str, Data], logged: list[tuple[str, dict[str, Data]]], asked: str) -> dict[str, Data]:
+        """Prefers the keys of the requested moment. Later ones are added, because a change is noticed some seconds late."""
+        secrets = dict(dumped)
+        for time, changed in logged:
+            for name, data in changed.items():
+                known = secrets.get(name, {})
+                secrets[name] = backup_keys.merge(name, data, known) if time <= asked else backup_keys.merge(name, known, data)
+        return secrets
+
+
+    def check_use(point: str, manifest: dict, services: tuple[str, ...]) -> None:
+        """Refuses data that this cloud cannot use."""
+        cloud, today = configuration()["cloud"], configuration()["releases"]
+        if manifest["cloud"] != cloud:
+            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, if this cloud is to be that one"
+            sys.exit(f"restore point {point} is of the cloud {manifest['cloud']}, and this is {cloud}\n  remedy: {remedy}")
+        missing = [service for service in services if service not in manifest["databases"]]
+        if missing:
+            sys.exit(f"restore point {point} has no database of {', '.join(missing)}\n  remedy: choose a newer one")
+        newer = [
+            f"genestack:{service}.release to {then}"
+            for service, then in manifest["releases"].items()
+            if service in today and (not services or service in services) and then > today[service]
+        ]
+        if newer:
+            sys.exit(f"restore point {point} has tables of newer releases\n  remedy: set {', '.join(newer)}")
+  backup_follow.py: |
+    """Uploads the dumps and log parts that follow-databases.sh writes.
+
+    Nothing is discarded after a failure, and the progress is kept on disk, so the log survives an outage of the store and a restart of
+    this container. A log continues until the dump of the next one is in the store.
+    """
+
+    import concurrent.futures
+    import contextlib
+    import os
+    import pathlib
+    import shutil
+    import sys
+    import time
+    from collections.abc import Iterator
+
+    import backup_keys
+    import backup_log
+    import backup_manifest
+    import backup_save
+    import backup_store
+
+    INTERVAL_SECONDS = 10
+    # In the folder of a dump: the name of its backup, once that is in the store.
+    POINT = "point"
+
+
+    @contextlib.contextmanager
+    def retried_later(action: str) -> Iterator[None]:
+        try:
+            yield
+        except Exception as error:
+            print(f"Cannot {action}, will retry: {error}", file=sys.stderr, flush=True)
+
+
+    def upload_dump(copy: pathlib.Path) -> None:
+        with retried_later("upload the dump"):
+            point = backup_save.save(copy, backup_manifest.FOLLOWED)
+            (copy / f"{POINT}.partial").write_text(point)
+            (copy / f"{POINT}.partial").replace(copy / POINT)
+            (copy / "databases.sql.zst.enc").unlink()
+
+
+    class Follower:
+        def __init__(self, folder: pathlib.Path) -> None:
+            self.folder = folder
+            # A dump takes minutes to upload, and the current log must not wait for it.
+            self.uploader = concurrent.futures.ThreadPoolExecutor(1)
+            self.upload: concurrent.futures.Future | None = None
+            self.logged_keys: dict[str, dict[str, backup_keys.Data]] = {}
+
+        def step(self) -> None:
+            is_idle = self.upload is None or self.upload.done()
+            copies = sorted(self.folder.glob("*Z"))
+            stored = [copy for copy in copies if (copy / POINT).exists()]
+            if is_idle and copies and copies[-1] not in stored:
+                self.upload = self.uploader.submit(upload_dump, copies[-1])
+            for copy in stored:
+                self.upload_log(copy)
+            if is_idle:
+                # Deleting its folder ends a log in follow-databases.sh.
+                for copy in set(copies) - {*copies[-1:], *stored[-1:]}:
+                    shutil.rmtree(copy)
+
+        def upload_log(self, copy: pathlib.Path) -> None:
+            point = (copy / POINT).read_text()
+            read_at = (copy / "read").stat().st_mtime
+            try:
+                secrets = backup_keys.read_secrets()
+                if secrets != self.logged_keys.get(point):
+                    backup_log.upload_keys(point, secrets, copy)
+                    self.logged_keys[point] = secrets
+            finally:
+                # Keys rarely change, so the parts are worth saving while the Kubernetes API is down.
+                backup_log.upload_parts(point, copy)
+            # The readiness probe checks the age of this file.
+            saved = self.folder / "saved"
+            if read_at > saved.stat().st_mtime:
+                os.utime(saved, (read_at, read_at))
+
+
+    def follow(folder: str) -> None:
+        # boto3 cannot create clients in several threads at once.
+        backup_store.backups()
+        backup_store.logs()
+        follower = Follower(pathlib.Path(folder))
+        while True:
+            with retried_later("upload the log"):
+                follower.step()
+            time.sleep(INTERVAL_SECONDS)
+  backup_keys.py: |
+    """Reads and restores the Secrets with the keys that decrypt data in the databases."""
+
+    import base64
+    import re
+    import sys
+    import time
+    import urllib.error
+
+    import keys
+    from backup_store import configuration
+
+    # The data of a Secret, base64-encoded as in the Kubernetes API.
+    Data = dict[str, str]
+
+    TOKEN_KEYS = "keystone-fernet-keys"
+    KEK_LINE = re.compile(r"^kek\s*[=:]\s*(\S+)", re.MULTILINE)
+
+
+    def read_secrets() -> dict[str, Data]:
+        return {name: data for name in configuration()["keys"] if (data := read_secret(name))}
+
+
+    def read_secret(name: str) -> Data:
+        """Empty if the Secret does not exist."""
+        try:
+            return keys.call(name).get("data") or {}
+        except urllib.error.HTTPError as error:
+            if error.code != 404:
+                raise
+            return {}
+
+
+    def merge(name: str, restored: Data, other: Data) -> Data:
+        """Keys that decrypt the restored data, and also data written with `other` where a service accepts several keys."""
+        if not restored or not other:
+            return restored or other
+        if name == "keystone-credential-keys":
+            return merge_repositories(restored, other)
+        merged = {**other, **restored}
+        if name == "barbican-kek" and "kek.conf" in restored and "kek.conf" in other:
+            merged["kek.conf"] = merge_keks(restored["kek.conf"], other["kek.conf"])
+        return merged
+
+
+    def merge_repositories(restored: Data, other: Data) -> Data:
+        """Keeps the staged and primary keys of `other`. The next rotation re-encrypts all credentials and drops the surplus."""
+        missing = [restored[number] for number in sorted(restored, key=int) if restored[number] not in other.values()]
+        if not missing:
+            return other
+        staged, *active = (other[number] for number in sorted(other, key=int))
+        return {str(number): key for number, key in enumerate([staged, *missing, *active])}
+
+
+    def merge_keks(restored: str, other: str) -> str:
+        """The restored keys come last: Barbican 2025.1 tries every `kek` line, but 2024.1 reads only the last."""
+        text, other_text = (base64.b64decode(value).decode() for value in (restored, other))
+        first = KEK_LINE.search(text)
+        if not first:
+            return restored
+        added = "".join(f"kek = {kek}\n" for kek in KEK_LINE.findall(other_text) if kek not in KEK_LINE.findall(text))
+        return base64.b64encode(f"{text[: first.start()]}{added}{text[first.start() :]}".encode()).decode()
+
+
+    def restore(secrets: dict[str, Data]) -> None:
+        for name in configuration()["keys"]:
+            if name not in secrets:
+                continue
+            found, _ = wait_for_secret(name)
+            current = found.get("data") or {}
+            # No database holds tokens, and those in use need the current keys.
+            if name == TOKEN_KEYS and current:
+                continue
+            merged = merge(name, secrets[name], current)
+            if merged != current:
+                keys.call(name, keys.patch_of(found, {key: base64.b64decode(value) for key, value in merged.items()}))
+            print(f"{name}: has the keys of the backup")
+
+
+    def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
+        """In a new cluster, the Secrets are created while the restore runs."""
+        for _ in range(300):
+            try:
+                return keys.read(name)
+            except urllib.error.HTTPError as error:
+                if error.code != 404:
+                    raise
+            time.sleep(1)
+        sys.exit(f"there is no Secret {name}")
+  backup_log.py: |
+    """Stores the log of a backup: the changes to the databases and keys since its dump.
+
+        POINT/NUMBER-TIME-SEAL      a part of the binary log, which is complete up to TIME
+        keys-POINT/TIME-SEAL        all keys, when a change was noticed at TIME
+    """
+
+    import json
+    import pathlib
+    import shutil
+    import time
+
+    from backup_crypto import file_digest, openssl, seal
+    from backup_keys import Data
+    from backup_manifest import TIME, Damaged
+    from backup_store import download, logs
+
+
+    def seal_of(name: str, encrypted: pathlib.Path) -> str:
+        return seal(f"{name} {file_digest(encrypted)}")[:32]
+
+
+    def upload(name: str, encrypted: pathlib.Path) -> None:
+        logs().write(f"{name}-{seal_of(name, encrypted)}", encrypted)
+        encrypted.unlink()
+
+
+    def upload_parts(point: str, folder: pathlib.Path) -> None:
+        """A part stays on disk encrypted until it is uploaded, so a retry writes the same object."""
+        for part in sorted(folder.glob("[0-9]*.sql.zst")):
+            openssl(part, folder / part.name.replace(".sql.zst", ".enc"), "-e")
+        for encrypted in sorted(folder.glob("[0-9]*.enc")):
+            upload(f"{point}/{encrypted.stem}", encrypted)
+
+
+    def upload_keys(point: str, secrets: dict[str, Data], work: pathlib.Path) -> None:
+        plain, encrypted = work / "new-keys", work / "new-keys.enc"
+        plain.write_text(json.dumps(secrets))
+        openssl(plain, encrypted, "-e")
+        upload(f"keys-{point}/{time.strftime(TIME, time.gmtime())}", encrypted)
+
+
+    def parts(point: str) -> list[str]:
+        return sorted(logs().files(point))
+
+
+    def time_of(part: str) -> str:
+        return part.split("-")[1]
+
+
+    def fetch_file(point: str, file: str, description: str, work: pathlib.Path) -> pathlib.Path:
+        encrypted, plain = work / "part.enc", work / "part"
+        download(logs(), file, encrypted)
+        name, _, written = file.rpartition("-")
+        if seal_of(name, encrypted) != written:
+            raise Damaged(point, description)
+        openssl(encrypted, plain, "-d")
+        return plain
+
+
+    def fetch_parts(point: str, files: list[str], work: pathlib.Path) -> None:
+        """Into one file: zstd reads concatenated frames."""
+        with (work / "log.sql.zst").open("wb") as result:
+            for number, file in enumerate(files, 1):
+                description = f"part {number} of its log"
+                if not file.startswith(f"{point}/{number:06}-"):
+                    raise Damaged(point, description)
+                with fetch_file(point, file, description, work).open("rb") as part:
+                    shutil.copyfileobj(part, result)
+
+
+    def fetch_keys(point: str, work: pathlib.Path) -> list[tuple[str, dict[str, Data]]]:
+        """Each time with the keys of that time, oldest first."""
+        return [
+            (file.split("/")[1].split("-")[0], json.loads(fetch_file(point, file, "a key in its log", work).read_text()))
+            for file in sorted(logs().files(f"keys-{point}"))
+        ]
+
+
+    def delete(point: str) -> None:
+        logs().delete_folder(point)
+        logs().delete_folder(f"keys-{point}")
+  backup_manifest.py: |
+    """Reads and writes point.json, which describes a backup. It is written last: a folder without it is an unfinished backup."""
+
+    import hmac
+    import json
+    import pathlib
+
+    from backup_crypto import key_id, seal
+    from backup_store import backups, configuration
+
+    MANIFEST = "point.json"
+    # The format of a backup's name.
+    TIME = "%Y%m%dT%H%M%SZ"
+    # Reasons for a backup. Stored manifests hold these texts.
+    FOLLOWED = "to begin the log"
+    BEFORE_RESTORE = "before the restore"
+
+
+    class Unreadable(Exception):
+        remedy: str
+
+
+    class Damaged(Unreadable):
+        def __init__(self, point: str, file: str) -> None:
+            super().__init__(f"restore point {point} is damaged: {file} is not what was written")
+            self.remedy = "choose another one"
+
+
+    class OtherKey(Unreadable):
+        def __init__(self, point: str) -> None:
+            super().__init__(f"restore point {point} was encrypted with another key")
+            self.remedy = f"put the key that it was made with into the Secret {configuration()['keySecret']}"
+
+
+    def seal_of(manifest: dict) -> str:
+        return seal(json.dumps(manifest, sort_keys=True))
+
+
+    def write(point: str, manifest: dict, work: pathlib.Path) -> None:
+        keyed = {**manifest, "key": key_id()}
+        (work / MANIFEST).write_text(json.dumps({**keyed, "seal": seal_of(keyed)}))
+        backups().write(f"{point}/{MANIFEST}", work / MANIFEST)
+
+
+    def read(point: str) -> dict:
+        with backups().open(f"{point}/{MANIFEST}") as file:
+            content = file.read()
+        try:
+            manifest = json.loads(content)
+            written, key = manifest.pop("seal"), manifest["key"]
+            is_authentic = hmac.compare_digest(written, seal_of(manifest))
+        except (ValueError, KeyError, TypeError, AttributeError):
+            raise Damaged(point, MANIFEST) from None
+        if key != key_id():
+            raise OtherKey(point)
+        if not is_authentic:
+            raise Damaged(point, MANIFEST)
+        return manifest
+
+
+    def finished() -> list[str]:
+        """The names of all backups in the store, oldest first."""
+        return sorted(file.split("/")[0] for file in backups().files() if file.endswith(f"/{MANIFEST}"))
+
+
+    def read_all() -> dict[str, dict | Unreadable]:
+        """By name, oldest first."""
+        manifests: dict[str, dict | Unreadable] = {}
+        for point in finished():
+            try:
+                manifests[point] = read(point)
+            except Unreadable as error:
+                manifests[point] = error
+        return manifests
+
+
+    def is_own(manifest: dict | Unreadable) -> bool:
+        """Clouds that share a bucket differ in their domain or their key."""
+        return isinstance(manifest, dict) and manifest["cloud"] == configuration()["cloud"]
+  backup_releases.py: |
+    """Records the release of each service's schema. During an update, the configuration is ahead of the databases.
+
+    Every cloud writes a record of its own, because clouds may share a bucket. A cloud that is alone reads the common record, which
+    earlier versions of this program also keep current, for example after a rollback to one of them.
+    """
+
+    import json
+    import pathlib
+
+    from backup_crypto import seal
+    from backup_store import backups, configuration
+
+    FOLDER = "tables"
+    COMMON = f"{FOLDER}/releases.json"
+
+
+    def own_record() -> str:
+        return f"{FOLDER}/releases-{seal('cloud ' + configuration()['cloud'])[:12]}.json"
+
+
+    def read() -> dict[str, str]:
+        records = {file for file in backups().files(FOLDER) if file.endswith(".json")}
+        is_shared = bool(records - {COMMON, own_record()})
+        record = own_record() if is_shared and own_record() in records else COMMON
+        if record not in records:
+            return configuration()["releases"]
+        with backups().open(record) as file:
+            return json.load(file)
+
+
+    def write(work: pathlib.Path) -> None:
+        file = work / "releases.json"
+        file.write_text(json.dumps(configuration()["releases"]))
+        for record in (own_record(), COMMON):
+            backups().write(record, file)
+  backup_retention.py: |
+    """Deletes the expired backups of this cloud, and what interrupted backups left behind a day or more ago."""
+
+    import calendar
+    import sys
+    import time
+
+    import backup_log
+    import backup_manifest
+    from backup_store import backups, remedy_for
+
+
+    def prune(keep_points: int, keep_days: int) -> None:
+        """A failure is only a warning, because the credentials may not be allowed to delete."""
+        try:
+            for point in expired(keep_points, keep_days):
+                # The manifest goes first, so that an interruption leaves an unfinished backup rather than a damaged one.
+                backups().delete(f"{point}/{backup_manifest.MANIFEST}")
+                backup_log.delete(point)
+                backups().delete_folder(point)
+                print(f"{point}: deleted")
+        except Exception as error:
+            if not remedy_for(error):
+                raise
+            remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
+            print(f"Warning: cannot delete expired backups: {error}\n  remedy: {remedy}", file=sys.stderr)
+
+
+    def expired(keep_points: int, keep_days: int) -> list[str]:
+        folders = {file.split("/")[0] for file in backups().files()}
+        manifests = backup_manifest.read_all()
+        own = [point for point, manifest in manifests.items() if backup_manifest.is_own(manifest)]
+        old = [point for point in own[:-keep_points] if is_older(point, keep_days)]
+        return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
+
+
+    def is_older(point: str, days: int) -> bool:
+        try:
+            created = calendar.timegm(time.strptime(point, backup_manifest.TIME))
+        except ValueError:
+            return False  # The folder is not a backup.
+        return time.time() - created > days * 86400
   backup_retry.py: |
     """Retries the connections of backup pods until a deadline: CONNECT_DEADLINE_SECONDS, by default 120.
 
@@ -653,6 +1214,207 @@ data:
         address = f"{url.hostname}:{url.port or (80 if url.scheme == 'http' else 443)}"
         transient = (exceptions.EndpointConnectionError, exceptions.ConnectTimeoutError, exceptions.ConnectionClosedError)
         return retry(request, f"the object store at {address}", lambda error: isinstance(error, transient))
+  backup_save.py: |
+    """Uploads what dump-databases.sh has written, together with the keys, as a backup."""
+
+    import contextlib
+    import json
+    import pathlib
+    import time
+
+    import backup_keys
+    import backup_manifest
+    import backup_releases
+    from backup_crypto import digest, file_digest, openssl
+    from backup_store import backups, configuration
+
+
+    def save(work: pathlib.Path, why: str) -> str | None:
+        """Returns the name of the backup. Can be called again after a failure."""
+        listing = work / "databases.tsv"
+        databases = dict(line.split("\t") for line in listing.read_text().splitlines())
+        if not databases:
+            print("there are no databases yet, and nothing to save")
+            return None
+        secrets = backup_keys.read_secrets()
+        (work / "keys.json").write_text(json.dumps(secrets))
+        files = {f"{name}.enc": encrypt(work / name) for name in ["databases.sql.zst", "keys.json"]}
+        manifest = {
+            "cloud": configuration()["cloud"],
+            "why": why,
+            "releases": backup_releases.read(),
+            "databases": {name: int(size) for name, size in databases.items()},
+            "files": files,
+        }
+        # The listing is written just before the dump takes its snapshot.
+        point = reserve_name(int(listing.stat().st_mtime))
+        try:
+            for name, expected in files.items():
+                upload(point, work / name, expected)
+            backup_manifest.write(point, manifest, work)
+        except BaseException:
+            # If this fails too, retention deletes the leftovers a day later.
+            with contextlib.suppress(Exception):
+                backups().delete_folder(point)
+            raise
+        size = sum((work / name).stat().st_size for name in files)
+        print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
+        return point
+
+
+    def encrypt(file: pathlib.Path) -> str:
+        """Returns the digest of the encrypted file, which an earlier attempt may have written."""
+        encrypted = file.with_name(f"{file.name}.enc")
+        if file.exists():
+            openssl(file, encrypted, "-e")
+        return file_digest(encrypted)
+
+
+    def reserve_name(seconds: int) -> str:
+        while not backups().reserve(name := time.strftime(backup_manifest.TIME, time.gmtime(seconds))):
+            seconds += 1
+        return name
+
+
+    def upload(point: str, file: pathlib.Path, expected: str) -> None:
+        backups().write(f"{point}/{file.name}", file)
+        with backups().open(f"{point}/{file.name}") as stored:
+            if digest(stored) != expected:
+                raise backup_manifest.Damaged(point, file.name)
+  backup_store.py: |
+    """The volume or S3 bucket that holds the backups. File names have the form FOLDER/FILE."""
+
+    import errno
+    import functools
+    import json
+    import os
+    import pathlib
+    import secrets
+    import shutil
+    import urllib.error
+    from typing import BinaryIO
+
+    import backup_retry
+
+    CONFIGURATION = "/etc/backup/backup.json"
+    CHUNK = 1 << 20
+
+
+    class Volume:
+        def __init__(self, path: str) -> None:
+            self.path = pathlib.Path(path)
+
+        def files(self, folder: str = "") -> list[str]:
+            return [str(file.relative_to(self.path)) for file in self.path.glob(f"{folder or '*'}/*")]
+
+        def reserve(self, folder: str) -> bool:
+            """Whether the folder is new, and now belongs to the caller."""
+            try:
+                (self.path / folder).mkdir(parents=True)
+            except FileExistsError:
+                return False
+            return True
+
+        def write(self, name: str, source: pathlib.Path) -> None:
+            target = self.path / name
+            target.parent.mkdir(parents=True, exist_ok=True)
+            partial = target.with_name(f"{target.name}.partial")
+            with source.open("rb") as read, partial.open("wb") as written:
+                shutil.copyfileobj(read, written, CHUNK)
+                written.flush()
+                os.fsync(written.fileno())
+            partial.replace(target)
+
+        def open(self, name: str) -> BinaryIO:
+            return (self.path / name).open("rb")
+
+        def delete(self, name: str) -> None:
+            (self.path / name).unlink(missing_ok=True)
+
+        def delete_folder(self, folder: str) -> None:
+            if (self.path / folder).exists():
+                shutil.rmtree(self.path / folder)
+
+
+    class Bucket:
+        def __init__(self, target: dict[str, str], prefix: str) -> None:
+            import boto3
+            import botocore.config
+
+            # Most stores have no DNS record per bucket.
+            settings = botocore.config.Config(s3={"addressing_style": "path"}, connect_timeout=20)
+            ca = target["ca"] if os.path.exists(target["ca"]) else None
+            self.client = boto3.client("s3", endpoint_url=target["endpoint"], config=settings, verify=ca)
+            self.bucket = target["bucket"]
+            self.prefix = f"{prefix}/"
+            backup_retry.object_store(
+                target["endpoint"], lambda: self.client.list_objects(Bucket=self.bucket, Prefix=self.prefix, MaxKeys=1)
+            )
+
+        def files(self, folder: str = "") -> list[str]:
+            prefix = f"{self.prefix}{folder}/" if folder else self.prefix
+            pages = self.client.get_paginator("list_objects").paginate(Bucket=self.bucket, Prefix=prefix)
+            return [entry["Key"].removeprefix(self.prefix) for page in pages for entry in page.get("Contents", [])]
+
+        def reserve(self, folder: str) -> bool:
+            """Not every store has conditional writes. Of two clouds that race for a name, at least one sees the other's marker."""
+            if self.files(folder):
+                return False
+            marker = f"{folder}/reserved-{secrets.token_hex(8)}"
+            self.client.put_object(Bucket=self.bucket, Key=self.prefix + marker, Body=b"")
+            return set(self.files(folder)) <= {marker}
+
+        def write(self, name: str, source: pathlib.Path) -> None:
+            self.client.upload_file(str(source), self.bucket, self.prefix + name)
+
+        def open(self, name: str) -> BinaryIO:
+            return self.client.get_object(Bucket=self.bucket, Key=self.prefix + name)["Body"]
+
+        def delete(self, name: str) -> None:
+            self.client.delete_object(Bucket=self.bucket, Key=self.prefix + name)
+
+        def delete_folder(self, folder: str) -> None:
+            # botocore 1.36 and later send DeleteObjects without Content-MD5, which some stores reject.
+            for name in self.files(folder):
+                self.delete(name)
+
+
+    Store = Volume | Bucket
+
+
+    @functools.cache
+    def configuration() -> dict:
+        return json.loads(pathlib.Path(CONFIGURATION).read_text())
+
+
+    @functools.cache
+    def backups() -> Store:
+        target = configuration()["target"]
+        return Bucket(target, "restore-points") if "bucket" in target else Volume(target["path"])
+
+
+    @functools.cache
+    def logs() -> Store:
+        """Separate from the backups, which are fewer and listed more often."""
+        target = configuration()["target"]
+        return Bucket(target, "restore-logs") if "bucket" in target else Volume(f"{target['path']}/log")
+
+
+    def download(store: Store, name: str, target: pathlib.Path) -> None:
+        with store.open(name) as source, target.open("wb") as result:
+            shutil.copyfileobj(source, result, CHUNK)
+
+
+    def remedy_for(error: Exception) -> str | None:
+        """None unless the error comes from the store."""
+        if getattr(error, "errno", None) == errno.ENOSPC:
+            return "set genestack:backup.target to a larger size; or keep fewer, with genestack:backup.keep"
+        if "CERTIFICATE_VERIFY_FAILED" in str(error) and type(error).__module__.startswith("botocore."):
+            return "add the store's CA certificate as ca.crt to the Secret of genestack:backup.target"
+        is_file_error = isinstance(error, OSError) and not isinstance(error, urllib.error.URLError)
+        if is_file_error or type(error).__module__.startswith(("boto3.", "botocore.")):
+            return "check genestack:backup.target, and its Secret"
+        return None
   count-rows.sh: |
     #!/bin/bash
     # Says how many rows each database has got since a moment, as far as its tables know when their rows were made.
@@ -681,10 +1443,14 @@ data:
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
       AND table_schema NOT REGEXP '_(restored|replaced)$'"
+    # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
+    databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
+      WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
 
     # Of all tables, their columns, indexes and constraints.
     tables() {
-      sql "SELECT table_schema, table_name, column_name, column_type, is_nullable, column_default
+      sql "$databases;
+        SELECT table_schema, table_name, column_name, column_type, is_nullable, column_default
           FROM information_schema.columns WHERE $own ORDER BY table_schema, table_name, ordinal_position;
         SELECT table_schema, table_name, index_name, column_name, non_unique
           FROM information_schema.statistics WHERE $own ORDER BY table_schema, table_name, index_name, seq_in_index;
@@ -693,16 +1459,20 @@ data:
     }
 
     dump() {
+      # The backup is named after this file's modification time.
       sql "SELECT table_schema, SUM(data_length + index_length) FROM information_schema.tables
         WHERE $own GROUP BY table_schema" >"$folder/databases.tsv"
       # The restores that have finished (see restore-state.sh). Either table may be missing.
       pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
       sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" >"$folder/restores" 2>/dev/null || true
-      readarray -t names < <(cut --fields=1 "$folder/databases.tsv")
-      [ ${#names[@]} -gt 0 ] || exit 0
+      [ -s "$folder/databases.tsv" ] || exit 0
+      listed=$(sql "$databases")
+      readarray -t names <<<"$listed"
 
       # In one transaction, which holds nobody up. Servers of a cluster refuse locks.
       options=(--single-transaction --skip-add-locks --no-tablespaces)
+      # Since 11.8 the default loads each table in one transaction, which Galera rejects above wsrep_max_ws_size.
+      options+=(--skip-no-autocommit)
       # In a comment, where the server's log of changes goes on.
       [ "$(sql "SELECT @@log_bin")" = 0 ] || options+=(--master-data=2)
       mariadb-dump "${server[@]}" "${options[@]}" --databases "${names[@]}" |
@@ -879,483 +1649,83 @@ data:
                     ) from None
             time.sleep(1)
   restore_points.py: |
-    """Keeps restore points: all databases of the cloud, and the keys without which they are worth nothing.
+    """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/backups.md.
 
-    A restore point is a folder, in a volume or in a bucket of an object store. Its files are encrypted, and can be read without
-    this program:
-
-        openssl enc -d -aes-256-ctr -pbkdf2 -pass file:KEY -in databases.sql.zst.enc | zstd -d
-
-    point.json comes last, and says what the others must be: without it a restore point was not finished.
-
-    Some have a log of what changed afterwards, in numbered files in a folder of their own: with it they lead to any moment since. A
-    file's name ends with what proves that it is the one that was written.
-
-    Usage: restore_points.py save FOLDER WHY       of what dump-databases.sh has put into FOLDER
-           restore_points.py before FOLDER [RESTORE]    the same, before services change their tables, or RESTORE all data
-           restore_points.py follow FOLDER         saves what follow-databases.sh puts into FOLDER, until it is stopped
+    Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.sh has written to FOLDER
+           restore_points.py before FOLDER [RESTORE]    the same, before schema migrations or a restore
+           restore_points.py follow FOLDER              uploads what follow-databases.sh writes to FOLDER, until it is stopped
            restore_points.py list
-           restore_points.py fetch POINT FOLDER [SERVICE...]    POINT: a name, or a moment of a log in the same form, or
-                                                                `latest`; SERVICE: whose databases return, all by default
-           restore_points.py finish FOLDER SERVER...    puts the keys of a fetched point into their Secrets, and empties the
-                                                        servers of the cache, HOST:PORT
-
-    CONFIGURATION says which cloud it is, and where the restore points lie. BACKUP_KEY encrypts them.
+           restore_points.py fetch POINT FOLDER [SERVICE...]    POINT: a name, a time within a log, or `latest`
+                                                                SERVICE: whose databases to restore, by default all
+           restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
     """
 
-    import base64
-    import bisect
-    import calendar
-    import contextlib
-    import errno
-    import functools
-    import hashlib
-    import hmac
     import json
     import os
     import pathlib
-    import shutil
-    import subprocess
     import sys
-    import time
-    import urllib.error
-    from typing import BinaryIO, NoReturn
 
+    import backup_fetch
+    import backup_follow
+    import backup_keys
+    import backup_log
+    import backup_manifest
+    import backup_releases
+    import backup_retention
     import backup_retry
-    import keys
-
-    CONFIGURATION = "/etc/backup/backup.json"
-    MANIFEST = "point.json"
-    # Whose releases the tables are of. The configuration is ahead of them while an update saves them.
-    TABLES = "tables/releases.json"
-    TIME = "%Y%m%dT%H%M%SZ"
-    # Why a restore point was made that has a log.
-    FOLLOWED = "to begin the log"
-    CHUNK = 1 << 20
+    import backup_save
+    import backup_store
 
 
-    class Volume:
-        def __init__(self, path: str) -> None:
-            self.path = pathlib.Path(path)
-
-        def files(self, point: str = "") -> list[str]:
-            return [str(file.relative_to(self.path)) for file in self.path.glob(f"{point or '*'}/*")]
-
-        def write(self, name: str, source: pathlib.Path) -> None:
-            target = self.path / name
-            target.parent.mkdir(parents=True, exist_ok=True)
-            with source.open("rb") as read, target.open("wb") as written:
-                shutil.copyfileobj(read, written, CHUNK)
-                written.flush()
-                os.fsync(written.fileno())
-
-        def open(self, name: str) -> BinaryIO:
-            return (self.path / name).open("rb")
-
-        def delete(self, point: str) -> None:
-            # Without it the rest is no restore point any more, whatever comes between.
-            (self.path / point / MANIFEST).unlink(missing_ok=True)
-            shutil.rmtree(self.path / point, ignore_errors=True)
-
-
-    class Bucket:
-        def __init__(self, endpoint: str, bucket: str, folder: str) -> None:
-            import boto3
-            import botocore.config
-
-            # A name of its own for each bucket is more than most stores have.
-            settings = botocore.config.Config(s3={"addressing_style": "path"}, connect_timeout=20)
-            self.bucket = boto3.resource("s3", endpoint_url=endpoint, config=settings).Bucket(bucket)
-            self.prefix = f"{folder}/"
-            backup_retry.object_store(endpoint, lambda: list(self.bucket.objects.filter(Prefix=self.prefix).page_size(1).limit(1)))
-
-        def files(self, point: str = "") -> list[str]:
-            found = self.bucket.objects.filter(Prefix=self.prefix + point)
-            return [one.key.removeprefix(self.prefix) for one in found]
-
-        def write(self, name: str, source: pathlib.Path) -> None:
-            self.bucket.upload_file(str(source), self.prefix + name)
-
-        def open(self, name: str) -> BinaryIO:
-            return self.bucket.Object(self.prefix + name).get()["Body"]
-
-        def delete(self, point: str) -> None:
-            self.bucket.Object(f"{self.prefix}{point}/{MANIFEST}").delete()
-            self.bucket.objects.filter(Prefix=f"{self.prefix}{point}/").delete()
-
-
-    Store = Volume | Bucket
-
-
-    @functools.cache
-    def configuration() -> dict:
-        return json.loads(pathlib.Path(CONFIGURATION).read_text())
-
-
-    @functools.cache
-    def find_store() -> Store:
-        target = configuration()["target"]
-        if "bucket" in target:
-            return Bucket(target["endpoint"], target["bucket"], "restore-points")
-        return Volume(target["path"])
-
-
-    @functools.cache
-    def find_logs() -> Store:
-        """Apart from the restore points, which are listed more often, and are fewer."""
-        target = configuration()["target"]
-        if "bucket" in target:
-            return Bucket(target["endpoint"], target["bucket"], "restore-logs")
-        return Volume(f"{target['path']}/log")
-
-
-    def openssl(source: pathlib.Path, result: pathlib.Path, *options: str) -> None:
-        """Encrypts a file, or decrypts it, and deletes the one that it was."""
-        command = ["openssl", "enc", *options, "-aes-256-ctr", "-pbkdf2", "-pass", "env:BACKUP_KEY"]
-        subprocess.run([*command, "-in", source, "-out", result], check=True)
-        source.unlink()
-
-
-    def digest(source: BinaryIO) -> str:
-        found = hashlib.sha256()
-        while chunk := source.read(CHUNK):
-            found.update(chunk)
-        return found.hexdigest()
-
-
-    def seal(text: str) -> str:
-        """What only those can write who have the key."""
-        return hmac.new(os.environb[b"BACKUP_KEY"], text.encode(), "sha256").hexdigest()
-
-
-    def seal_of(manifest: dict) -> str:
-        return seal(json.dumps(manifest, sort_keys=True))
-
-
-    def name_of_key() -> str:
-        return seal("key")[:12]
-
-
-    def finished(store: Store) -> list[str]:
-        """The names of all restore points, the oldest first."""
-        return sorted(file.split("/")[0] for file in store.files() if file.endswith(f"/{MANIFEST}"))
-
-
-    def read_manifest(store: Store, point: str) -> dict:
-        """What a restore point says of itself; ends the program where that cannot be right."""
-        known = finished(store)
-        if point not in known:
-            sys.exit(f"there is no restore point {point}\n  remedy: choose one of {', '.join(known) or 'none: there are none'}")
-        try:
-            with store.open(f"{point}/{MANIFEST}") as file:
-                manifest = json.load(file)
-            written, key = manifest.pop("seal"), manifest["key"]
-        except (ValueError, KeyError, TypeError, AttributeError):
-            refuse_damaged(point, MANIFEST)
-        if key != name_of_key():
-            remedy = f"put the key that it was made with into the Secret {configuration()['keySecret']}"
-            sys.exit(f"restore point {point} was encrypted with another key\n  remedy: {remedy}")
-        if not hmac.compare_digest(written, seal_of(manifest)):
-            refuse_damaged(point, MANIFEST)
-        return manifest
-
-
-    def refuse_damaged(point: str, file: str) -> NoReturn:
-        sys.exit(f"restore point {point} is damaged: {file} is not what was written\n  remedy: choose another one")
+    def save(folder: str, why: str) -> None:
+        if backup_save.save(pathlib.Path(folder), why) and "KEEP_POINTS" in os.environ:
+            backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
 
 
     def before(folder: str, restore: str = "") -> None:
         work = pathlib.Path(folder)
         is_next = restore and restore not in (work / "restores").read_text().splitlines()
-        save(folder, f"before the restore of {restore}" if is_next else "before an update")
-        releases = work / "releases.json"
-        releases.write_text(json.dumps(configuration()["releases"]))
-        find_store().write(TABLES, releases)
-
-
-    def save(folder: str, why: str) -> str | None:
-        """Returns the name of the restore point."""
-        work = pathlib.Path(folder)
-        databases = dict(line.split("\t") for line in (work / "databases.tsv").read_text().splitlines())
-        if not databases:
-            print("there are no databases yet, and nothing to save")
-            return None
-        store = find_store()
-        secrets = read_secrets()
-        (work / "keys.json").write_text(json.dumps(secrets))
-        files = {}
-        for name in ["databases.sql.zst", "keys.json"]:
-            encrypted = work / f"{name}.enc"
-            openssl(work / name, encrypted, "-e")
-            with encrypted.open("rb") as file:
-                files[encrypted.name] = digest(file)
-        manifest = {
-            "cloud": configuration()["cloud"],
-            "why": why,
-            "releases": read_tables(store),
-            "databases": {name: int(size) for name, size in databases.items()},
-            "files": files,
-            "key": name_of_key(),
-        }
-        point = free_name(store)
-        try:
-            for name in files:
-                store.write(f"{point}/{name}", work / name)
-            check_files(store, point, files)
-            (work / MANIFEST).write_text(json.dumps({**manifest, "seal": seal_of(manifest)}))
-            store.write(f"{point}/{MANIFEST}", work / MANIFEST)
-        except BaseException:
-            # Where that fails as well, it goes a day later.
-            with contextlib.suppress(Exception):
-                store.delete(point)
-            raise
-        size = sum((work / name).stat().st_size for name in files)
-        print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
-        delete_old(store)
-        return point
-
-
-    def follow(folder: str) -> None:
-        while True:
-            for copy in sorted(pathlib.Path(folder).glob("*Z")):
-                try:
-                    save_with_log(copy)
-                finally:
-                    # Whoever writes it begins anew.
-                    shutil.rmtree(copy)
-            time.sleep(1)
-
-
-    def save_with_log(copy: pathlib.Path) -> None:
-        """Until another copy takes its place, or other keys are needed to read what comes, or its log is a day long."""
-        secrets = read_secrets()
-        point = save(str(copy), FOLLOWED)
-        for saved in copy.glob("*.enc"):
-            saved.unlink()
-        while secrets == read_secrets() and not is_older(point, 1):
-            parts = sorted(copy.glob("*-*.sql.zst"))
-            for part in parts:
-                name = f"{point}/{part.name.removesuffix('.sql.zst')}"
-                encrypted = part.with_suffix(".enc")
-                openssl(part, encrypted, "-e")
-                find_logs().write(f"{name}-{seal_of_part(name, encrypted)}", encrypted)
-                encrypted.unlink()
-            if not parts and len(list(copy.parent.glob("*Z"))) > 1:
-                return
-            time.sleep(10)
-
-
-    def seal_of_part(name: str, encrypted: pathlib.Path) -> str:
-        with encrypted.open("rb") as file:
-            return seal(f"{name} {digest(file)}")[:32]
-
-
-    def read_tables(store: Store) -> dict:
-        if TABLES not in store.files():
-            return configuration()["releases"]
-        with store.open(TABLES) as file:
-            return json.load(file)
-
-
-    def read_secrets() -> dict[str, dict[str, str]]:
-        return {name: data for name in configuration()["keys"] if (data := read_secret(name))}
-
-
-    def read_secret(name: str) -> dict[str, str]:
-        """As Kubernetes encodes it; empty where there is none."""
-        try:
-            return keys.call(name).get("data") or {}
-        except urllib.error.HTTPError as error:
-            if error.code != 404:
-                raise
-            return {}
-
-
-    def free_name(store: Store) -> str:
-        taken = {file.split("/")[0] for file in store.files()}
-        while (name := time.strftime(TIME, time.gmtime())) in taken:
-            time.sleep(1)
-        return name
-
-
-    def check_files(store: Store, point: str, files: dict[str, str]) -> None:
-        for name, expected in files.items():
-            with store.open(f"{point}/{name}") as file:
-                if digest(file) != expected:
-                    refuse_damaged(point, name)
-
-
-    def delete_old(store: Store) -> None:
-        """What is neither among the newest nor young, and what an interrupted program has left a day ago."""
-        if "KEEP_POINTS" not in os.environ:
-            return
-        points, days = int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"])
-        all_finished = finished(store)
-        unfinished = {file.split("/")[0] for file in store.files()} - set(all_finished)
-        old = [point for point in all_finished[:-points] if is_older(point, days)]
-        for point in [*old, *(point for point in unfinished if is_older(point, 1))]:
-            store.delete(point)
-            find_logs().delete(point)
-            print(f"{point}: deleted")
-
-
-    def is_older(point: str, days: int) -> bool:
-        try:
-            made = calendar.timegm(time.strptime(point, TIME))
-        except ValueError:
-            return False  # It is somebody else's.
-        return time.time() - made > days * 86400
+        backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}" if is_next else "before an update")
+        backup_releases.write(work)
 
 
     def show() -> None:
-        """A line of JSON for each, the newest first."""
-        store = find_store()
-        for point in reversed(finished(store)):
-            manifest = read_manifest(store, point)
-            log = read_log(point) if manifest["why"] == FOLLOWED else []
-            print(json.dumps({"name": point, **manifest, **({"until": time_of(log[-1])} if log else {})}))
-
-
-    def read_log(point: str) -> list[str]:
-        """Its parts, in their order."""
-        return sorted(find_logs().files(point))
-
-
-    def time_of(part: str) -> str:
-        """When all was in it that had been written."""
-        return part.split("-")[1]
-
-
-    def fetch(asked: str, folder: str, *services: str) -> None:
-        store = find_store()
-        point, log = choose(store, asked)
-        manifest = read_manifest(store, point)
-        check_use(point, manifest, services)
-        for name, expected in manifest["files"].items():
-            encrypted = pathlib.Path(folder, name)
-            with store.open(f"{point}/{name}") as source, encrypted.open("wb") as result:
-                shutil.copyfileobj(source, result, CHUNK)
-            with encrypted.open("rb") as file:
-                if digest(file) != expected:
-                    refuse_damaged(point, name)
-            openssl(encrypted, encrypted.with_suffix(""), "-d")
-        if services:
-            forget_others(pathlib.Path(folder, "keys.json"), services)
-        if log:
-            fetch_log(point, log, pathlib.Path(folder))
-            pathlib.Path(folder, "log-end").write_text(asked)
-        print(f"{point}: is what was written{f', with its log until {min(asked, time_of(log[-1]))}' if log else ''}")
-
-
-    def choose(store: Store, asked: str) -> tuple[str, list[str]]:
-        """A restore point, and the parts of its log that lead from there to what is asked for."""
-        points = finished(store)
-        if asked in points:
-            return asked, []
-        end = asked
-        for point in reversed(points):
-            if asked != "latest" and point > asked:
+        """Prints a line of JSON per backup, newest first."""
+        for point, manifest in reversed(backup_manifest.read_all().items()):
+            if isinstance(manifest, backup_manifest.Unreadable):
+                print(json.dumps({"name": point, "unreadable": str(manifest)}))
                 continue
-            why = read_manifest(store, point)["why"]
-            # What was saved because something was to be restored is not what the cloud had last.
-            if why.startswith("before the restore"):
-                continue
-            if end == "latest":
-                end = point
-            log = read_log(point) if why == FOLLOWED else []
-            if log and time_of(log[-1]) >= end:
-                # What comes after it in the last part is left out where that is loaded.
-                return point, log if asked == "latest" else log[: bisect.bisect_left([*map(time_of, log)], asked) + 1]
-            if log:
-                break
-        if end == "latest":
-            sys.exit("there is no restore point yet\n  remedy: genestack backup")
-        return end, []
-
-
-    def fetch_log(point: str, log: list[str], folder: pathlib.Path) -> None:
-        """In one file, for zstd reads several that follow each other."""
-        encrypted, part = folder / "part.enc", folder / "part"
-        with (folder / "log.sql.zst").open("wb") as result:
-            for number, file in enumerate(log, 1):
-                with find_logs().open(file) as source, encrypted.open("wb") as copy:
-                    shutil.copyfileobj(source, copy, CHUNK)
-                name, _, written = file.rpartition("-")
-                if not name.startswith(f"{point}/{number:06}-") or seal_of_part(name, encrypted) != written:
-                    refuse_damaged(point, f"part {number} of its log")
-                openssl(encrypted, part, "-d")
-                with part.open("rb") as source:
-                    shutil.copyfileobj(source, result, CHUNK)
-
-
-    def forget_others(keys_file: pathlib.Path, services: tuple[str, ...]) -> None:
-        """Leaves only the Secrets of these services, which are named after them."""
-        secrets = json.loads(keys_file.read_text())
-        kept = {name: data for name, data in secrets.items() if name.startswith(tuple(f"{one}-" for one in services))}
-        keys_file.write_text(json.dumps(kept))
-
-
-    def check_use(point: str, manifest: dict, services: tuple[str, ...]) -> None:
-        """Refuses data that this cloud cannot use."""
-        cloud, today = configuration()["cloud"], configuration()["releases"]
-        if manifest["cloud"] != cloud:
-            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, if this cloud is to be that one"
-            sys.exit(f"restore point {point} is of the cloud {manifest['cloud']}, and this is {cloud}\n  remedy: {remedy}")
-        missing = [service for service in services if service not in manifest["databases"]]
-        if missing:
-            sys.exit(f"restore point {point} has no database of {', '.join(missing)}\n  remedy: choose a newer one")
-        newer = [
-            f"genestack:{service}.release to {then}"
-            for service, then in manifest["releases"].items()
-            if service in today and (not services or service in services) and then > today[service]
-        ]
-        if newer:
-            sys.exit(f"restore point {point} has tables of newer releases\n  remedy: set {', '.join(newer)}")
+            log = backup_log.parts(point) if manifest["why"] == backup_manifest.FOLLOWED else []
+            print(json.dumps({"name": point, **manifest, **({"until": backup_log.time_of(log[-1])} if log else {})}))
 
 
     def finish(folder: str, *servers: str) -> None:
-        put_keys(folder)
+        backup_keys.restore(json.loads(pathlib.Path(folder, "keys.json").read_text()))
         for server in servers:
-            with backup_retry.memcached(server) as connection:
-                connection.sendall(b"flush_all\r\n")
-                print(f"{server}: {connection.recv(64).decode().strip()}")
+            flush_cache(server)
 
 
-    def put_keys(folder: str) -> None:
-        secrets = json.loads(pathlib.Path(folder, "keys.json").read_text())
-        for name in configuration()["keys"]:
-            if name not in secrets:
-                continue
-            data = {key: base64.b64decode(value) for key, value in secrets[name].items()}
-            found, today = wait_for_secret(name)
-            if today != data:
-                keys.call(name, keys.patch_of(found, data))
-            print(f"{name}: has the keys of the restore point")
-
-
-    def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
-        """In a new cluster the Secrets are made meanwhile."""
-        for _ in range(300):
-            try:
-                return keys.read(name)
-            except urllib.error.HTTPError as error:
-                if error.code != 404:
-                    raise
-            time.sleep(1)
-        sys.exit(f"there is no Secret {name}")
+    def flush_cache(server: str) -> None:
+        with backup_retry.memcached(server) as connection:
+            connection.sendall(b"flush_all\r\n")
+            print(f"{server}: {connection.recv(64).decode().strip()}")
 
 
     def main(action: str, *arguments: str) -> None:
-        actions = {"save": save, "before": before, "follow": follow, "list": show, "fetch": fetch, "finish": finish}
+        actions = {
+            "save": save,
+            "before": before,
+            "follow": backup_follow.follow,
+            "list": show,
+            "fetch": backup_fetch.fetch,
+            "finish": finish,
+        }
         try:
             actions[action](*arguments)
         except Exception as error:
-            is_of_store = isinstance(error, OSError) or type(error).__module__.startswith("botocore.")
-            if not is_of_store or isinstance(error, urllib.error.URLError):
+            remedy = error.remedy if isinstance(error, backup_manifest.Unreadable) else backup_store.remedy_for(error)
+            if not remedy:
                 raise
-            remedy = "check genestack:backup.target, and its Secret"
-            if getattr(error, "errno", None) == errno.ENOSPC:
-                remedy = "set genestack:backup.target to a larger size; or keep fewer, with genestack:backup.keep"
             sys.exit(f"{error}\n  remedy: {remedy}")
 
 
@@ -1399,12 +1769,601 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-671bf08c995b
+  name: backup-before-programs-bf50f12f4716
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-57bc8a96f427
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-7a427a29cc06
 apiVersion: v1
 data:
+  advance-counters.sh: |
+    #!/bin/bash
+    # Raises the AUTO_INCREMENT counters of the databases *_restored above every id that was issued before the restore. Ids outlive
+    # their rows: Nova derives libvirt's domain names from them.
+    #
+    #   advance-counters.sh OPTION...      OPTION: of MariaDB's clients, to reach the server
+    set -euo pipefail
+    server=("$@")
+    sql() { mariadb "${server[@]}" --batch --skip-column-names; }
+    # For rows that the services insert until the tables are swapped.
+    headroom=1000
+    # For rows since the backup, where the table that had them is lost: it is missing, or new and so behind the backup.
+    margin=1000000
+
+    # Columns without room for a margin get none.
+    statements=$(sql <<<"SELECT CONCAT('ALTER TABLE \`', restored.table_schema, '\`.\`', restored.table_name, '\` AUTO_INCREMENT = ',
+        GREATEST(restored.auto_increment, IFNULL(live.auto_increment, 0)) + CASE
+          WHEN id.data_type NOT IN ('int', 'bigint') THEN 0
+          WHEN id.data_type = 'int' AND restored.auto_increment > 2000000000 THEN 0
+          WHEN live.auto_increment >= restored.auto_increment THEN $headroom
+          ELSE $margin
+        END, ';')
+      FROM information_schema.tables restored
+      JOIN information_schema.columns id USING (table_schema, table_name)
+      LEFT JOIN information_schema.tables live
+        ON CONCAT(live.table_schema, '_restored') = restored.table_schema AND live.table_name = restored.table_name
+      WHERE restored.table_schema REGEXP '_restored$' AND id.extra LIKE '%auto_increment%'")
+    sql <<<"$statements"
+  backup_crypto.py: |
+    """Encrypts and authenticates the files of a backup with BACKUP_KEY."""
+
+    import hashlib
+    import hmac
+    import os
+    import pathlib
+    import subprocess
+    from typing import BinaryIO
+
+    from backup_store import CHUNK
+
+
+    def openssl(source: pathlib.Path, result: pathlib.Path, *options: str) -> None:
+        """Encrypts or decrypts a file, and deletes the source."""
+        command = ["openssl", "enc", *options, "-aes-256-ctr", "-pbkdf2", "-pass", "env:BACKUP_KEY"]
+        subprocess.run([*command, "-in", source, "-out", result], check=True)
+        source.unlink()
+
+
+    def digest(source: BinaryIO) -> str:
+        found = hashlib.sha256()
+        while chunk := source.read(CHUNK):
+            found.update(chunk)
+        return found.hexdigest()
+
+
+    def file_digest(path: pathlib.Path) -> str:
+        with path.open("rb") as file:
+            return digest(file)
+
+
+    def seal(text: str) -> str:
+        return hmac.new(os.environb[b"BACKUP_KEY"], text.encode(), "sha256").hexdigest()
+
+
+    def key_id() -> str:
+        return seal("key")[:12]
+  backup_fetch.py: |
+    """Selects a backup, and downloads, verifies and decrypts it for restore-databases.sh."""
+
+    import bisect
+    import json
+    import pathlib
+    import sys
+
+    import backup_keys
+    import backup_log
+    import backup_manifest
+    from backup_crypto import file_digest, openssl
+    from backup_keys import Data
+    from backup_manifest import Damaged, Unreadable
+    from backup_store import backups, configuration, download
+
+    Manifests = dict[str, dict | Unreadable]
+    # A backup, and the parts of its log to replay.
+    Choice = tuple[str, list[str]]
+
+
+    def fetch(asked: str, folder: str, *services: str) -> None:
+        work = pathlib.Path(folder)
+        point, log = choose(asked)
+        manifest = backup_manifest.read(point)
+        check_use(point, manifest, services)
+        for name, expected in manifest["files"].items():
+            download(backups(), f"{point}/{name}", work / name)
+            if file_digest(work / name) != expected:
+                raise Damaged(point, name)
+            openssl(work / name, (work / name).with_suffix(""), "-d")
+        secrets = json.loads((work / "keys.json").read_text())
+        if log:
+            backup_log.fetch_parts(point, log, work)
+            (work / "log-end").write_text(asked)
+            secrets = with_logged_keys(secrets, backup_log.fetch_keys(point, work), asked)
+        if services:
+            prefixes = tuple(f"{service}-" for service in services)
+            secrets = {name: data for name, data in secrets.items() if name.startswith(prefixes)}
+        (work / "keys.json").write_text(json.dumps(secrets))
+        print(f"{point}: is what was written{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
+
+
+    def choose(asked: str) -> Choice:
+        manifests = backup_manifest.read_all()
+        if asked in manifests:
+            return asked, []
+        # A backup taken before a restore holds the data that somebody wanted to replace.
+        logs = {
+            point: backup_log.parts(point) if manifest["why"] == backup_manifest.FOLLOWED else []
+            for point, manifest in manifests.items()
+            if backup_manifest.is_own(manifest) and not manifest["why"].startswith(backup_manifest.BEFORE_RESTORE)
+        }
+        if asked == "latest":
+            return choose_latest(manifests, logs)
+        for point, log in reversed(logs.items()):
+            times = [backup_log.time_of(part) for part in log]
+            if log and point <= asked <= times[-1]:
+                # The replay stops within the last part.
+                return point, log[: bisect.bisect_left(times, asked) + 1]
+        known = ", ".join(point for point, manifest in manifests.items() if backup_manifest.is_own(manifest))
+        sys.exit(f"there is no restore point {asked}\n  remedy: choose one of {known or 'none: there are none'}")
+
+
+    def choose_latest(manifests: Manifests, logs: dict[str, list[str]]) -> Choice:
+        if not logs:
+            # Most likely the key or the domain is wrong, which the checks of that backup report.
+            others = [point for point, manifest in manifests.items() if not backup_manifest.is_own(manifest)]
+            if others:
+                return others[-1], []
+            sys.exit("there is no restore point yet\n  remedy: genestack backup")
+        end, point = max((backup_log.time_of(log[-1]) if log else point, point) for point, log in logs.items())
+        for name, manifest in manifests.items():
+            # Falling back silently would lose more data than the user expects.
+            if name > end and isinstance(manifest, Damaged):
+                sys.exit(f"{manifest}\n  remedy: restore {end}, the latest readable state, or take a new backup")
+        return point, logs[point]
+
+
+    def with_logged_keys(dumped: dict[str, Data], logged: list[tuple[str, dict[str, Data]]], asked: str) -> dict[str, Data]:
+        """Prefers the keys of the requested moment. Later ones are added, because a change is noticed some seconds late."""
+        secrets = dict(dumped)
+        for time, changed in logged:
+            for name, data in changed.items():
+                known = secrets.get(name, {})
+                secrets[name] = backup_keys.merge(name, data, known) if time <= asked else backup_keys.merge(name, known, data)
+        return secrets
+
+
+    def check_use(point: str, manifest: dict, services: tuple[str, ...]) -> None:
+        """Refuses data that this cloud cannot use."""
+        cloud, today = configuration()["cloud"], configuration()["releases"]
+        if manifest["cloud"] != cloud:
+            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, if this cloud is to be that one"
+            sys.exit(f"restore point {point} is of the cloud {manifest['cloud']}, and this is {cloud}\n  remedy: {remedy}")
+        missing = [service for service in services if service not in manifest["databases"]]
+        if missing:
+            sys.exit(f"restore point {point} has no database of {', '.join(missing)}\n  remedy: choose a newer one")
+        newer = [
+            f"genestack:{service}.release to {then}"
+            for service, then in manifest["releases"].items()
+            if service in today and (not services or service in services) and then > today[service]
+        ]
+        if newer:
+            sys.exit(f"restore point {point} has tables of newer releases\n  remedy: set {', '.join(newer)}")
+  backup_follow.py: |
+    """Uploads the dumps and log parts that follow-databases.sh writes.
+
+    Nothing is discarded after a failure, and the progress is kept on disk, so the log survives an outage of the store and a restart of
+    this container. A log continues until the dump of the next one is in the store.
+    """
+
+    import concurrent.futures
+    import contextlib
+    import os
+    import pathlib
+    import shutil
+    import sys
+    import time
+    from collections.abc import Iterator
+
+    import backup_keys
+    import backup_log
+    import backup_manifest
+    import backup_save
+    import backup_store
+
+    INTERVAL_SECONDS = 10
+    # In the folder of a dump: the name of its backup, once that is in the store.
+    POINT = "point"
+
+
+    @contextlib.contextmanager
+    def retried_later(action: str) -> Iterator[None]:
+        try:
+            yield
+        except Exception as error:
+            print(f"Cannot {action}, will retry: {error}", file=sys.stderr, flush=True)
+
+
+    def upload_dump(copy: pathlib.Path) -> None:
+        with retried_later("upload the dump"):
+            point = backup_save.save(copy, backup_manifest.FOLLOWED)
+            (copy / f"{POINT}.partial").write_text(point)
+            (copy / f"{POINT}.partial").replace(copy / POINT)
+            (copy / "databases.sql.zst.enc").unlink()
+
+
+    class Follower:
+        def __init__(self, folder: pathlib.Path) -> None:
+            self.folder = folder
+            # A dump takes minutes to upload, and the current log must not wait for it.
+            self.uploader = concurrent.futures.ThreadPoolExecutor(1)
+            self.upload: concurrent.futures.Future | None = None
+            self.logged_keys: dict[str, dict[str, backup_keys.Data]] = {}
+
+        def step(self) -> None:
+            is_idle = self.upload is None or self.upload.done()
+            copies = sorted(self.folder.glob("*Z"))
+            stored = [copy for copy in copies if (copy / POINT).exists()]
+            if is_idle and copies and copies[-1] not in stored:
+                self.upload = self.uploader.submit(upload_dump, copies[-1])
+            for copy in stored:
+                self.upload_log(copy)
+            if is_idle:
+                # Deleting its folder ends a log in follow-databases.sh.
+                for copy in set(copies) - {*copies[-1:], *stored[-1:]}:
+                    shutil.rmtree(copy)
+
+        def upload_log(self, copy: pathlib.Path) -> None:
+            point = (copy / POINT).read_text()
+            read_at = (copy / "read").stat().st_mtime
+            try:
+                secrets = backup_keys.read_secrets()
+                if secrets != self.logged_keys.get(point):
+                    backup_log.upload_keys(point, secrets, copy)
+                    self.logged_keys[point] = secrets
+            finally:
+                # Keys rarely change, so the parts are worth saving while the Kubernetes API is down.
+                backup_log.upload_parts(point, copy)
+            # The readiness probe checks the age of this file.
+            saved = self.folder / "saved"
+            if read_at > saved.stat().st_mtime:
+                os.utime(saved, (read_at, read_at))
+
+
+    def follow(folder: str) -> None:
+        # boto3 cannot create clients in several threads at once.
+        backup_store.backups()
+        backup_store.logs()
+        follower = Follower(pathlib.Path(folder))
+        while True:
+            with retried_later("upload the log"):
+                follower.step()
+            time.sleep(INTERVAL_SECONDS)
+  backup_keys.py: |
+    """Reads and restores the Secrets with the keys that decrypt data in the databases."""
+
+    import base64
+    import re
+    import sys
+    import time
+    import urllib.error
+
+    import keys
+    from backup_store import configuration
+
+    # The data of a Secret, base64-encoded as in the Kubernetes API.
+    Data = dict[str, str]
+
+    TOKEN_KEYS = "keystone-fernet-keys"
+    KEK_LINE = re.compile(r"^kek\s*[=:]\s*(\S+)", re.MULTILINE)
+
+
+    def read_secrets() -> dict[str, Data]:
+        return {name: data for name in configuration()["keys"] if (data := read_secret(name))}
+
+
+    def read_secret(name: str) -> Data:
+        """Empty if the Secret does not exist."""
+        try:
+            return keys.call(name).get("data") or {}
+        except urllib.error.HTTPError as error:
+            if error.code != 404:
+                raise
+            return {}
+
+
+    def merge(name: str, restored: Data, other: Data) -> Data:
+        """Keys that decrypt the restored data, and also data written with `other` where a service accepts several keys."""
+        if not restored or not other:
+            return restored or other
+        if name == "keystone-credential-keys":
+            return merge_repositories(restored, other)
+        merged = {**other, **restored}
+        if name == "barbican-kek" and "kek.conf" in restored and "kek.conf" in other:
+            merged["kek.conf"] = merge_keks(restored["kek.conf"], other["kek.conf"])
+        return merged
+
+
+    def merge_repositories(restored: Data, other: Data) -> Data:
+        """Keeps the staged and primary keys of `other`. The next rotation re-encrypts all credentials and drops the surplus."""
+        missing = [restored[number] for number in sorted(restored, key=int) if restored[number] not in other.values()]
+        if not missing:
+            return other
+        staged, *active = (other[number] for number in sorted(other, key=int))
+        return {str(number): key for number, key in enumerate([staged, *missing, *active])}
+
+
+    def merge_keks(restored: str, other: str) -> str:
+        """The restored keys come last: Barbican 2025.1 tries every `kek` line, but 2024.1 reads only the last."""
+        text, other_text = (base64.b64decode(value).decode() for value in (restored, other))
+        first = KEK_LINE.search(text)
+        if not first:
+            return restored
+        added = "".join(f"kek = {kek}\n" for kek in KEK_LINE.findall(other_text) if kek not in KEK_LINE.findall(text))
+        return base64.b64encode(f"{text[: first.start()]}{added}{text[first.start() :]}".encode()).decode()
+
+
+    def restore(secrets: dict[str, Data]) -> None:
+        for name in configuration()["keys"]:
+            if name not in secrets:
+                continue
+            found, _ = wait_for_secret(name)
+            current = found.get("data") or {}
+            # No database holds tokens, and those in use need the current keys.
+            if name == TOKEN_KEYS and current:
+                continue
+            merged = merge(name, secrets[name], current)
+            if merged != current:
+                keys.call(name, keys.patch_of(found, {key: base64.b64decode(value) for key, value in merged.items()}))
+            print(f"{name}: has the keys of the backup")
+
+
+    def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
+        """In a new cluster, the Secrets are created while the restore runs."""
+        for _ in range(300):
+            try:
+                return keys.read(name)
+            except urllib.error.HTTPError as error:
+                if error.code != 404:
+                    raise
+            time.sleep(1)
+        sys.exit(f"there is no Secret {name}")
+  backup_log.py: |
+    """Stores the log of a backup: the changes to the databases and keys since its dump.
+
+        POINT/NUMBER-TIME-SEAL      a part of the binary log, which is complete up to TIME
+        keys-POINT/TIME-SEAL        all keys, when a change was noticed at TIME
+    """
+
+    import json
+    import pathlib
+    import shutil
+    import time
+
+    from backup_crypto import file_digest, openssl, seal
+    from backup_keys import Data
+    from backup_manifest import TIME, Damaged
+    from backup_store import download, logs
+
+
+    def seal_of(name: str, encrypted: pathlib.Path) -> str:
+        return seal(f"{name} {file_digest(encrypted)}")[:32]
+
+
+    def upload(name: str, encrypted: pathlib.Path) -> None:
+        logs().write(f"{name}-{seal_of(name, encrypted)}", encrypted)
+        encrypted.unlink()
+
+
+    def upload_parts(point: str, folder: pathlib.Path) -> None:
+        """A part stays on disk encrypted until it is uploaded, so a retry writes the same object."""
+        for part in sorted(folder.glob("[0-9]*.sql.zst")):
+            openssl(part, folder / part.name.replace(".sql.zst", ".enc"), "-e")
+        for encrypted in sorted(folder.glob("[0-9]*.enc")):
+            upload(f"{point}/{encrypted.stem}", encrypted)
+
+
+    def upload_keys(point: str, secrets: dict[str, Data], work: pathlib.Path) -> None:
+        plain, encrypted = work / "new-keys", work / "new-keys.enc"
+        plain.write_text(json.dumps(secrets))
+        openssl(plain, encrypted, "-e")
+        upload(f"keys-{point}/{time.strftime(TIME, time.gmtime())}", encrypted)
+
+
+    def parts(point: str) -> list[str]:
+        return sorted(logs().files(point))
+
+
+    def time_of(part: str) -> str:
+        return part.split("-")[1]
+
+
+    def fetch_file(point: str, file: str, description: str, work: pathlib.Path) -> pathlib.Path:
+        encrypted, plain = work / "part.enc", work / "part"
+        download(logs(), file, encrypted)
+        name, _, written = file.rpartition("-")
+        if seal_of(name, encrypted) != written:
+            raise Damaged(point, description)
+        openssl(encrypted, plain, "-d")
+        return plain
+
+
+    def fetch_parts(point: str, files: list[str], work: pathlib.Path) -> None:
+        """Into one file: zstd reads concatenated frames."""
+        with (work / "log.sql.zst").open("wb") as result:
+            for number, file in enumerate(files, 1):
+                description = f"part {number} of its log"
+                if not file.startswith(f"{point}/{number:06}-"):
+                    raise Damaged(point, description)
+                with fetch_file(point, file, description, work).open("rb") as part:
+                    shutil.copyfileobj(part, result)
+
+
+    def fetch_keys(point: str, work: pathlib.Path) -> list[tuple[str, dict[str, Data]]]:
+        """Each time with the keys of that time, oldest first."""
+        return [
+            (file.split("/")[1].split("-")[0], json.loads(fetch_file(point, file, "a key in its log", work).read_text()))
+            for file in sorted(logs().files(f"keys-{point}"))
+        ]
+
+
+    def delete(point: str) -> None:
+        logs().delete_folder(point)
+        logs().delete_folder(f"keys-{point}")
+  backup_manifest.py: |
+    """Reads and writes point.json, which describes a backup. It is written last: a folder without it is an unfinished backup."""
+
+    import hmac
+    import json
+    import pathlib
+
+    from backup_crypto import key_id, seal
+    from backup_store import backups, configuration
+
+    MANIFEST = "point.json"
+    # The format of a backup's name.
+    TIME = "%Y%m%dT%H%M%SZ"
+    # Reasons for a backup. Stored manifests hold these texts.
+    FOLLOWED = "to begin the log"
+    BEFORE_RESTORE = "before the restore"
+
+
+    class Unreadable(Exception):
+        remedy: str
+
+
+    class Damaged(Unreadable):
+        def __init__(self, point: str, file: str) -> None:
+            super().__init__(f"restore point {point} is damaged: {file} is not what was written")
+            self.remedy = "choose another one"
+
+
+    class OtherKey(Unreadable):
+        def __init__(self, point: str) -> None:
+            super().__init__(f"restore point {point} was encrypted with another key")
+            self.remedy = f"put the key that it was made with into the Secret {configuration()['keySecret']}"
+
+
+    def seal_of(manifest: dict) -> str:
+        return seal(json.dumps(manifest, sort_keys=True))
+
+
+    def write(point: str, manifest: dict, work: pathlib.Path) -> None:
+        keyed = {**manifest, "key": key_id()}
+        (work / MANIFEST).write_text(json.dumps({**keyed, "seal": seal_of(keyed)}))
+        backups().write(f"{point}/{MANIFEST}", work / MANIFEST)
+
+
+    def read(point: str) -> dict:
+        with backups().open(f"{point}/{MANIFEST}") as file:
+            content = file.read()
+        try:
+            manifest = json.loads(content)
+            written, key = manifest.pop("seal"), manifest["key"]
+            is_authentic = hmac.compare_digest(written, seal_of(manifest))
+        except (ValueError, KeyError, TypeError, AttributeError):
+            raise Damaged(point, MANIFEST) from None
+        if key != key_id():
+            raise OtherKey(point)
+        if not is_authentic:
+            raise Damaged(point, MANIFEST)
+        return manifest
+
+
+    def finished() -> list[str]:
+        """The names of all backups in the store, oldest first."""
+        return sorted(file.split("/")[0] for file in backups().files() if file.endswith(f"/{MANIFEST}"))
+
+
+    def read_all() -> dict[str, dict | Unreadable]:
+        """By name, oldest first."""
+        manifests: dict[str, dict | Unreadable] = {}
+        for point in finished():
+            try:
+                manifests[point] = read(point)
+            except Unreadable as error:
+                manifests[point] = error
+        return manifests
+
+
+    def is_own(manifest: dict | Unreadable) -> bool:
+        """Clouds that share a bucket differ in their domain or their key."""
+        return isinstance(manifest, dict) and manifest["cloud"] == configuration()["cloud"]
+  backup_releases.py: |
+    """Records the release of each service's schema. During an update, the configuration is ahead of the databases.
+
+    Every cloud writes a record of its own, because clouds may share a bucket. A cloud that is alone reads the common record, which
+    earlier versions of this program also keep current, for example after a rollback to one of them.
+    """
+
+    import json
+    import pathlib
+
+    from backup_crypto import seal
+    from backup_store import backups, configuration
+
+    FOLDER = "tables"
+    COMMON = f"{FOLDER}/releases.json"
+
+
+    def own_record() -> str:
+        return f"{FOLDER}/releases-{seal('cloud ' + configuration()['cloud'])[:12]}.json"
+
+
+    def read() -> dict[str, str]:
+        records = {file for file in backups().files(FOLDER) if file.endswith(".json")}
+        is_shared = bool(records - {COMMON, own_record()})
+        record = own_record() if is_shared and own_record() in records else COMMON
+        if record not in records:
+            return configuration()["releases"]
+        with backups().open(record) as file:
+            return json.load(file)
+
+
+    def write(work: pathlib.Path) -> None:
+        file = work / "releases.json"
+        file.write_text(json.dumps(configuration()["releases"]))
+        for record in (own_record(), COMMON):
+            backups().write(record, file)
+  backup_retention.py: |
+    """Deletes the expired backups of this cloud, and what interrupted backups left behind a day or more ago."""
+
+    import calendar
+    import sys
+    import time
+
+    import backup_log
+    import backup_manifest
+    from backup_store import backups, remedy_for
+
+
+    def prune(keep_points: int, keep_days: int) -> None:
+        """A failure is only a warning, because the credentials may not be allowed to delete."""
+        try:
+            for point in expired(keep_points, keep_days):
+                # The manifest goes first, so that an interruption leaves an unfinished backup rather than a damaged one.
+                backups().delete(f"{point}/{backup_manifest.MANIFEST}")
+                backup_log.delete(point)
+                backups().delete_folder(point)
+                print(f"{point}: deleted")
+        except Exception as error:
+            if not remedy_for(error):
+                raise
+            remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
+            print(f"Warning: cannot delete expired backups: {error}\n  remedy: {remedy}", file=sys.stderr)
+
+
+    def expired(keep_points: int, keep_days: int) -> list[str]:
+        folders = {file.split("/")[0] for file in backups().files()}
+        manifests = backup_manifest.read_all()
+        own = [point for point, manifest in manifests.items() if backup_manifest.is_own(manifest)]
+        old = [point for point in own[:-keep_points] if is_older(point, keep_days)]
+        return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
+
+
+    def is_older(point: str, days: int) -> bool:
+        try:
+            created = calendar.timegm(time.strptime(point, backup_manifest.TIME))
+        except ValueError:
+            return False  # The folder is not a backup.
+        return time.time() - created > days * 86400
   backup_retry.py: |
     """Retries the connections of backup pods until a deadline: CONNECT_DEADLINE_SECONDS, by default 120.
 
@@ -1459,34 +2418,268 @@ data:
         address = f"{url.hostname}:{url.port or (80 if url.scheme == 'http' else 443)}"
         transient = (exceptions.EndpointConnectionError, exceptions.ConnectTimeoutError, exceptions.ConnectionClosedError)
         return retry(request, f"the object store at {address}", lambda error: isinstance(error, transient))
-  check-databases.sh: |
+  backup_save.py: |
+    """Uploads what dump-databases.sh has written, together with the keys, as a backup."""
+
+    import contextlib
+    import json
+    import pathlib
+    import time
+
+    import backup_keys
+    import backup_manifest
+    import backup_releases
+    from backup_crypto import digest, file_digest, openssl
+    from backup_store import backups, configuration
+
+
+    def save(work: pathlib.Path, why: str) -> str | None:
+        """Returns the name of the backup. Can be called again after a failure."""
+        listing = work / "databases.tsv"
+        databases = dict(line.split("\t") for line in listing.read_text().splitlines())
+        if not databases:
+            print("there are no databases yet, and nothing to save")
+            return None
+        secrets = backup_keys.read_secrets()
+        (work / "keys.json").write_text(json.dumps(secrets))
+        files = {f"{name}.enc": encrypt(work / name) for name in ["databases.sql.zst", "keys.json"]}
+        manifest = {
+            "cloud": configuration()["cloud"],
+            "why": why,
+            "releases": backup_releases.read(),
+            "databases": {name: int(size) for name, size in databases.items()},
+            "files": files,
+        }
+        # The listing is written just before the dump takes its snapshot.
+        point = reserve_name(int(listing.stat().st_mtime))
+        try:
+            for name, expected in files.items():
+                upload(point, work / name, expected)
+            backup_manifest.write(point, manifest, work)
+        except BaseException:
+            # If this fails too, retention deletes the leftovers a day later.
+            with contextlib.suppress(Exception):
+                backups().delete_folder(point)
+            raise
+        size = sum((work / name).stat().st_size for name in files)
+        print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
+        return point
+
+
+    def encrypt(file: pathlib.Path) -> str:
+        """Returns the digest of the encrypted file, which an earlier attempt may have written."""
+        encrypted = file.with_name(f"{file.name}.enc")
+        if file.exists():
+            openssl(file, encrypted, "-e")
+        return file_digest(encrypted)
+
+
+    def reserve_name(seconds: int) -> str:
+        while not backups().reserve(name := time.strftime(backup_manifest.TIME, time.gmtime(seconds))):
+            seconds += 1
+        return name
+
+
+    def upload(point: str, file: pathlib.Path, expected: str) -> None:
+        backups().write(f"{point}/{file.name}", file)
+        with backups().open(f"{point}/{file.name}") as stored:
+            if digest(stored) != expected:
+                raise backup_manifest.Damaged(point, file.name)
+  backup_store.py: |
+    """The volume or S3 bucket that holds the backups. File names have the form FOLDER/FILE."""
+
+    import errno
+    import functools
+    import json
+    import os
+    import pathlib
+    import secrets
+    import shutil
+    import urllib.error
+    from typing import BinaryIO
+
+    import backup_retry
+
+    CONFIGURATION = "/etc/backup/backup.json"
+    CHUNK = 1 << 20
+
+
+    class Volume:
+        def __init__(self, path: str) -> None:
+            self.path = pathlib.Path(path)
+
+        def files(self, folder: str = "") -> list[str]:
+            return [str(file.relative_to(self.path)) for file in self.path.glob(f"{folder or '*'}/*")]
+
+        def reserve(self, folder: str) -> bool:
+            """Whether the folder is new, and now belongs to the caller."""
+            try:
+                (self.path / folder).mkdir(parents=True)
+            except FileExistsError:
+                return False
+            return True
+
+        def write(self, name: str, source: pathlib.Path) -> None:
+            target = self.path / name
+            target.parent.mkdir(parents=True, exist_ok=True)
+            partial = target.with_name(f"{target.name}.partial")
+            with source.open("rb") as read, partial.open("wb") as written:
+                shutil.copyfileobj(read, written, CHUNK)
+                written.flush()
+                os.fsync(written.fileno())
+            partial.replace(target)
+
+        def open(self, name: str) -> BinaryIO:
+            return (self.path / name).open("rb")
+
+        def delete(self, name: str) -> None:
+            (self.path / name).unlink(missing_ok=True)
+
+        def delete_folder(self, folder: str) -> None:
+            if (self.path / folder).exists():
+                shutil.rmtree(self.path / folder)
+
+
+    class Bucket:
+        def __init__(self, target: dict[str, str], prefix: str) -> None:
+            import boto3
+            import botocore.config
+
+            # Most stores have no DNS record per bucket.
+            settings = botocore.config.Config(s3={"addressing_style": "path"}, connect_timeout=20)
+            ca = target["ca"] if os.path.exists(target["ca"]) else None
+            self.client = boto3.client("s3", endpoint_url=target["endpoint"], config=settings, verify=ca)
+            self.bucket = target["bucket"]
+            self.prefix = f"{prefix}/"
+            backup_retry.object_store(
+                target["endpoint"], lambda: self.client.list_objects(Bucket=self.bucket, Prefix=self.prefix, MaxKeys=1)
+            )
+
+        def files(self, folder: str = "") -> list[str]:
+            prefix = f"{self.prefix}{folder}/" if folder else self.prefix
+            pages = self.client.get_paginator("list_objects").paginate(Bucket=self.bucket, Prefix=prefix)
+            return [entry["Key"].removeprefix(self.prefix) for page in pages for entry in page.get("Contents", [])]
+
+        def reserve(self, folder: str) -> bool:
+            """Not every store has conditional writes. Of two clouds that race for a name, at least one sees the other's marker."""
+            if self.files(folder):
+                return False
+            marker = f"{folder}/reserved-{secrets.token_hex(8)}"
+            self.client.put_object(Bucket=self.bucket, Key=self.prefix + marker, Body=b"")
+            return set(self.files(folder)) <= {marker}
+
+        def write(self, name: str, source: pathlib.Path) -> None:
+            self.client.upload_file(str(source), self.bucket, self.prefix + name)
+
+        def open(self, name: str) -> BinaryIO:
+            return self.client.get_object(Bucket=self.bucket, Key=self.prefix + name)["Body"]
+
+        def delete(self, name: str) -> None:
+            self.client.delete_object(Bucket=self.bucket, Key=self.prefix + name)
+
+        def delete_folder(self, folder: str) -> None:
+            # botocore 1.36 and later send DeleteObjects without Content-MD5, which some stores reject.
+            for name in self.files(folder):
+                self.delete(name)
+
+
+    Store = Volume | Bucket
+
+
+    @functools.cache
+    def configuration() -> dict:
+        return json.loads(pathlib.Path(CONFIGURATION).read_text())
+
+
+    @functools.cache
+    def backups() -> Store:
+        target = configuration()["target"]
+        return Bucket(target, "restore-points") if "bucket" in target else Volume(target["path"])
+
+
+    @functools.cache
+    def logs() -> Store:
+        """Separate from the backups, which are fewer and listed more often."""
+        target = configuration()["target"]
+        return Bucket(target, "restore-logs") if "bucket" in target else Volume(f"{target['path']}/log")
+
+
+    def download(store: Store, name: str, target: pathlib.Path) -> None:
+        with store.open(name) as source, target.open("wb") as result:
+            shutil.copyfileobj(source, result, CHUNK)
+
+
+    def remedy_for(error: Exception) -> str | None:
+        """None unless the error comes from the store."""
+        if getattr(error, "errno", None) == errno.ENOSPC:
+            return "set genestack:backup.target to a larger size; or keep fewer, with genestack:backup.keep"
+        if "CERTIFICATE_VERIFY_FAILED" in str(error) and type(error).__module__.startswith("botocore."):
+            return "add the store's CA certificate as ca.crt to the Secret of genestack:backup.target"
+        is_file_error = isinstance(error, OSError) and not isinstance(error, urllib.error.URLError)
+        if is_file_error or type(error).__module__.startswith(("boto3.", "botocore.")):
+            return "check genestack:backup.target, and its Secret"
+        return None
+  dump-databases.sh: |
     #!/bin/bash
-    # Has a server check every table, and that the rows are there which others name, and says how many tables there are.
+    # Writes all databases of the cloud into a folder, as they were at one moment, and beside them their names and sizes.
     #
-    #   check-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server; FOLDER is not used
+    #   dump-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
-    server=("${@:2}")
+    folder=$1 server=("${@:2}")
+    bash "${0%/*}/wait-for-database.sh" "${server[@]}"
+    sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
+    own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
+      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+    # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
+    databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
+      WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
 
-    # It says what is wrong, and ends well nevertheless.
-    wrong=$(mariadb-check "${server[@]}" --all-databases --check --extended --silent)
-    [ -z "$wrong" ] || { echo "$wrong"; exit 1; }
+    # Of all tables, their columns, indexes and constraints.
+    tables() {
+      sql "$databases;
+        SELECT table_schema, table_name, column_name, column_type, is_nullable, column_default
+          FROM information_schema.columns WHERE $own ORDER BY table_schema, table_name, ordinal_position;
+        SELECT table_schema, table_name, index_name, column_name, non_unique
+          FROM information_schema.statistics WHERE $own ORDER BY table_schema, table_name, index_name, seq_in_index;
+        SELECT table_schema, table_name, constraint_name, column_name
+          FROM information_schema.key_column_usage WHERE $own ORDER BY 1, 2, 3, 4" | cksum
+    }
 
-    sql() { mariadb "${server[@]}" --batch --skip-column-names; }
-    # A dump is loaded without a look at foreign keys. A column that is NULL names no row.
-    keys=$(sql <<<"SELECT CONCAT('SELECT ''', table_schema, '.', table_name, ' names rows of ', referenced_table_name,
-        ' that are missing: ', constraint_name, ''' FROM \`', table_schema, '\`.\`', table_name, '\` child LEFT JOIN \`',
-        referenced_table_schema, '\`.\`', referenced_table_name, '\` parent ON ',
-        GROUP_CONCAT('child.\`', column_name, '\` = parent.\`', referenced_column_name, '\`' SEPARATOR ' AND '),
-        ' WHERE parent.\`', MIN(referenced_column_name), '\` IS NULL AND ',
-        GROUP_CONCAT('child.\`', column_name, '\` IS NOT NULL' SEPARATOR ' AND '), ' LIMIT 1;')
-      FROM information_schema.key_column_usage WHERE referenced_table_name IS NOT NULL
-      GROUP BY table_schema, table_name, constraint_name")
-    wrong=$(sql <<<"$keys")
-    [ -z "$wrong" ] || { echo "$wrong"; exit 1; }
+    dump() {
+      # The backup is named after this file's modification time.
+      sql "SELECT table_schema, SUM(data_length + index_length) FROM information_schema.tables
+        WHERE $own GROUP BY table_schema" >"$folder/databases.tsv"
+      # The restores that have finished (see restore-state.sh). Either table may be missing.
+      pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
+      sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" >"$folder/restores" 2>/dev/null || true
+      [ -s "$folder/databases.tsv" ] || exit 0
+      listed=$(sql "$databases")
+      readarray -t names <<<"$listed"
 
-    sql <<<"
-      SELECT CONCAT(COUNT(DISTINCT table_schema), ' databases with ', COUNT(*), ' tables: loaded and checked')
-      FROM information_schema.tables WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')"
+      # In one transaction, which holds nobody up. Servers of a cluster refuse locks.
+      options=(--single-transaction --skip-add-locks --no-tablespaces)
+      # Since 11.8 the default loads each table in one transaction, which Galera rejects above wsrep_max_ws_size.
+      options+=(--skip-no-autocommit)
+      # In a comment, where the server's log of changes goes on.
+      [ "$(sql "SELECT @@log_bin")" = 0 ] || options+=(--master-data=2)
+      mariadb-dump "${server[@]}" "${options[@]}" --databases "${names[@]}" |
+        zstd --quiet --force -o "$folder/databases.sql.zst"
+    }
+
+    # The transaction keeps rows as they were, and not tables: one that an update changes meanwhile is written as it is later, and the
+    # log would change it once more.
+    # Such a change can also make the dump fail, so a failure counts only if the schema stayed the same.
+    known='' status=0
+    while true; do
+      current=$(tables)
+      [ "$current" != "$known" ] || exit "$status"
+      known=$current
+      # Not `dump || status=$?`, which would turn errexit off inside the function.
+      set +e
+      (set -e && dump)
+      status=$?
+      set -e
+    done
   keys.py: |
     """Makes and rotates the keys in a Secret. What is there already is never made anew: it has encrypted something.
 
@@ -1642,33 +2835,20 @@ data:
                         "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
                     ) from None
             time.sleep(1)
-  load-restore-point.sh: |
+  replay-log.sh: |
     #!/bin/bash
-    # Loads a restore point into a server of its own, which nobody else can reach, takes it on to the end of its log, and runs another
-    # script of this folder with it.
+    # Replaces the dump in a folder by one with its log applied. Runs under scratch-server.sh.
     #
-    #   load-restore-point.sh FOLDER SCRIPT      runs SCRIPT FOLDER OPTION..., with what MariaDB's clients need to reach the server
+    #   replay-log.sh FOLDER --socket=PATH
     set -euo pipefail
-    folder=$1 script=$2
-    options=(--no-defaults --socket="$folder/server.sock")
-    # It is that of the cloud's server.
-    unset MYSQL_PWD
+    folder=$1 socket=$2
+    # The log may change root's password.
+    mariadb "$socket" --user=root -e "CREATE USER replay@localhost; GRANT ALL ON *.* TO replay@localhost WITH GRANT OPTION"
+    server=("$socket" --user=replay)
 
-    mariadb-install-db --no-defaults --datadir="$folder/data" --auth-root-authentication-method=normal --skip-test-db >/dev/null
-    # It is thrown away: nothing has to outlast a crash.
-    mariadbd "${options[@]}" --datadir="$folder/data" --pid-file="$folder/server.pid" --skip-networking \
-      --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite --max-allowed-packet=256M 2>"$folder/server.log" &
-    server=$!
-    trap 'kill "$server"; wait "$server" || true' EXIT
-    options+=(--user=root)
-    until mariadb-admin "${options[@]}" ping >/dev/null 2>&1; do
-      kill -0 "$server" || { cat "$folder/server.log"; exit 1; }
-      sleep 1
-    done
-
-    zstd --decompress --stdout "$folder/databases.sql.zst" | mariadb "${options[@]}"
-    # Up to the moment that is asked for, which `latest` comes after in any case. Each transaction begins with a comment that has its
-    # time, such as "#261222  9:30:00 server id 1 ... GTID 0-1-5".
+    zstd --decompress --stdout "$folder/databases.sql.zst" | mariadb "${server[@]}"
+    # Up to the requested time; `latest` sorts after every time. Each transaction begins with a comment that has its time, such as
+    # "#261222  9:30:00 server id 1 ... GTID 0-1-5".
     log() {
       zstd --decompress --stdout "$folder/log.sql.zst" | LC_ALL=C awk -v end="$(cat "$folder/log-end")" '
         /^#[0-9]+ .*\tGTID / {
@@ -1678,495 +2858,252 @@ data:
         }
         1'
     }
-    if [ -e "$folder/log.sql.zst" ]; then
-      mariadb "${options[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
-      # Accounts are no part of a restore point: what changes them finds none.
-      if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp '^ERROR (1133|1141|1396) '; then exit 1; fi
+    mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
+    # Backups hold no accounts, so statements that change one do not find it.
+    if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp '^ERROR (1133|1141|1396) '; then exit 1; fi
+    bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"
+  restore-databases.sh: |
+    #!/bin/bash
+    # Puts the databases of a restore point in the place of today's.
+    #
+    #   restore-databases.sh SERVER FOLDER RESTORE [DATABASE...]      SERVER: --host=NAME or --socket=PATH
+    #                                                                 RESTORE: the name of this restore, which is done once
+    #                                                                 DATABASE: default is all
+    #
+    # They are loaded beside today's, under names of their own, and take the place of these in one statement, which a server
+    # completes or takes back: whatever fails before leaves the cloud as it was.
+    set -euo pipefail
+    server=("$1" --user=root) folder=$2 restore=$3
+    bash "${0%/*}/wait-for-database.sh" "${server[@]}"
+    # On standard input, because the statement that swaps the tables can exceed Linux's 128 KiB for one argument.
+    sql() { mariadb "${server[@]}" --batch --skip-column-names <<<"$1"; }
+    ending() { sql "SELECT schema_name FROM information_schema.schemata WHERE schema_name REGEXP '_$1$'"; }
+    drop() { ending "$1" | while read -r name; do sql "DROP DATABASE \`$name\`"; done; }
+
+    # What an interrupted restore has left.
+    drop restored
+    drop replaced
+
+    sql "CREATE DATABASE IF NOT EXISTS genestack;
+      CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
+    # An earlier attempt may have swapped the tables and failed afterwards.
+    ended=$(sql "SELECT ended FROM genestack.restores WHERE name = '$restore'")
+    if [ -n "$ended" ]; then
+      echo "$restore: the databases were restored at $ended UTC"
+      exit
     fi
-    bash "${0%/*}/$script" "$folder" "${options[@]}"
+    # As it was at the end of the log that belongs to it.
+    [ ! -e "$folder/log.sql.zst" ] || bash "${0%/*}/scratch-server.sh" "$folder" replay-log.sh
+
+    # A statement is a line of its own in a dump, and line breaks in values are escaped.
+    # Older dumps load each table in one transaction, which Galera rejects above wsrep_max_ws_size.
+    # shellcheck disable=SC2016
+    zstd --decompress --stdout "$folder/databases.sql.zst" |
+      LC_ALL=C awk -v chosen="$(printf '`%s`' "${@:4}")" \
+        '/^-- Current Database: / { skip = chosen != "``" && !index(chosen, $4) } !skip' |
+      LC_ALL=C sed --regexp-extended 's/^(CREATE DATABASE .*|USE )`([^`]+)`/\1`\2_restored`/
+        s/^(SET @OLD_AUTOCOMMIT=@@AUTOCOMMIT, @@AUTOCOMMIT=)0;$/\11;/' |
+      mariadb "${server[@]}"
+
+    moves() {
+      sql "SELECT CONCAT('\`$1\`.\`', table_name, '\` TO \`$2\`.\`', table_name, '\`') FROM information_schema.tables
+        WHERE table_schema = '$1' AND table_type = 'BASE TABLE'"
+    }
+    # A database that was still empty at the time of the backup keeps its tables.
+    filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '_restored$'")
+    all=$(for new in $filled; do
+      name=${new%_restored}
+      character="CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci"
+      sql "CREATE DATABASE IF NOT EXISTS \`$name\` $character; CREATE DATABASE \`${name}_replaced\` $character"
+      moves "$name" "${name}_replaced"
+      moves "$new" "$name"
+    done | paste --serial --delimiters=,)
+
+    bash "${0%/*}/advance-counters.sh" "${server[@]}"
+
+    # Before the swap, so that the restore never looks finished without its keys. See restore-state.sh.
+    sql "DROP TABLE IF EXISTS genestack.pending_restore;
+      CREATE TABLE genestack.pending_restore (name VARCHAR(255) PRIMARY KEY) ENGINE=InnoDB;
+      INSERT INTO genestack.pending_restore VALUES ('$restore')"
+
+    # Transactions that are open would hold it up.
+    end_others="FOR one IN (SELECT id FROM information_schema.processlist WHERE user NOT IN ('root', 'system user'))
+      DO KILL one.id; END FOR"
+    mariadb "${server[@]}" --delimiter=// -e "BEGIN NOT ATOMIC
+      DECLARE CONTINUE HANDLER FOR 1094 BEGIN END; # it has ended itself
+      $end_others;
+    END"
+    sql "SET lock_wait_timeout = 60; RENAME TABLE $all;
+      INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP())"
+    drop restored
+    drop replaced
+    echo "$restore: done"
   restore_points.py: |
-    """Keeps restore points: all databases of the cloud, and the keys without which they are worth nothing.
+    """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/backups.md.
 
-    A restore point is a folder, in a volume or in a bucket of an object store. Its files are encrypted, and can be read without
-    this program:
-
-        openssl enc -d -aes-256-ctr -pbkdf2 -pass file:KEY -in databases.sql.zst.enc | zstd -d
-
-    point.json comes last, and says what the others must be: without it a restore point was not finished.
-
-    Some have a log of what changed afterwards, in numbered files in a folder of their own: with it they lead to any moment since. A
-    file's name ends with what proves that it is the one that was written.
-
-    Usage: restore_points.py save FOLDER WHY       of what dump-databases.sh has put into FOLDER
-           restore_points.py before FOLDER [RESTORE]    the same, before services change their tables, or RESTORE all data
-           restore_points.py follow FOLDER         saves what follow-databases.sh puts into FOLDER, until it is stopped
+    Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.sh has written to FOLDER
+           restore_points.py before FOLDER [RESTORE]    the same, before schema migrations or a restore
+           restore_points.py follow FOLDER              uploads what follow-databases.sh writes to FOLDER, until it is stopped
            restore_points.py list
-           restore_points.py fetch POINT FOLDER [SERVICE...]    POINT: a name, or a moment of a log in the same form, or
-                                                                `latest`; SERVICE: whose databases return, all by default
-           restore_points.py finish FOLDER SERVER...    puts the keys of a fetched point into their Secrets, and empties the
-                                                        servers of the cache, HOST:PORT
-
-    CONFIGURATION says which cloud it is, and where the restore points lie. BACKUP_KEY encrypts them.
+           restore_points.py fetch POINT FOLDER [SERVICE...]    POINT: a name, a time within a log, or `latest`
+                                                                SERVICE: whose databases to restore, by default all
+           restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
     """
 
-    import base64
-    import bisect
-    import calendar
-    import contextlib
-    import errno
-    import functools
-    import hashlib
-    import hmac
     import json
     import os
     import pathlib
-    import shutil
-    import subprocess
     import sys
-    import time
-    import urllib.error
-    from typing import BinaryIO, NoReturn
 
+    import backup_fetch
+    import backup_follow
+    import backup_keys
+    import backup_log
+    import backup_manifest
+    import backup_releases
+    import backup_retention
     import backup_retry
-    import keys
-
-    CONFIGURATION = "/etc/backup/backup.json"
-    MANIFEST = "point.json"
-    # Whose releases the tables are of. The configuration is ahead of them while an update saves them.
-    TABLES = "tables/releases.json"
-    TIME = "%Y%m%dT%H%M%SZ"
-    # Why a restore point was made that has a log.
-    FOLLOWED = "to begin the log"
-    CHUNK = 1 << 20
+    import backup_save
+    import backup_store
 
 
-    class Volume:
-        def __init__(self, path: str) -> None:
-            self.path = pathlib.Path(path)
-
-        def files(self, point: str = "") -> list[str]:
-            return [str(file.relative_to(self.path)) for file in self.path.glob(f"{point or '*'}/*")]
-
-        def write(self, name: str, source: pathlib.Path) -> None:
-            target = self.path / name
-            target.parent.mkdir(parents=True, exist_ok=True)
-            with source.open("rb") as read, target.open("wb") as written:
-                shutil.copyfileobj(read, written, CHUNK)
-                written.flush()
-                os.fsync(written.fileno())
-
-        def open(self, name: str) -> BinaryIO:
-            return (self.path / name).open("rb")
-
-        def delete(self, point: str) -> None:
-            # Without it the rest is no restore point any more, whatever comes between.
-            (self.path / point / MANIFEST).unlink(missing_ok=True)
-            shutil.rmtree(self.path / point, ignore_errors=True)
-
-
-    class Bucket:
-        def __init__(self, endpoint: str, bucket: str, folder: str) -> None:
-            import boto3
-            import botocore.config
-
-            # A name of its own for each bucket is more than most stores have.
-            settings = botocore.config.Config(s3={"addressing_style": "path"}, connect_timeout=20)
-            self.bucket = boto3.resource("s3", endpoint_url=endpoint, config=settings).Bucket(bucket)
-            self.prefix = f"{folder}/"
-            backup_retry.object_store(endpoint, lambda: list(self.bucket.objects.filter(Prefix=self.prefix).page_size(1).limit(1)))
-
-        def files(self, point: str = "") -> list[str]:
-            found = self.bucket.objects.filter(Prefix=self.prefix + point)
-            return [one.key.removeprefix(self.prefix) for one in found]
-
-        def write(self, name: str, source: pathlib.Path) -> None:
-            self.bucket.upload_file(str(source), self.prefix + name)
-
-        def open(self, name: str) -> BinaryIO:
-            return self.bucket.Object(self.prefix + name).get()["Body"]
-
-        def delete(self, point: str) -> None:
-            self.bucket.Object(f"{self.prefix}{point}/{MANIFEST}").delete()
-            self.bucket.objects.filter(Prefix=f"{self.prefix}{point}/").delete()
-
-
-    Store = Volume | Bucket
-
-
-    @functools.cache
-    def configuration() -> dict:
-        return json.loads(pathlib.Path(CONFIGURATION).read_text())
-
-
-    @functools.cache
-    def find_store() -> Store:
-        target = configuration()["target"]
-        if "bucket" in target:
-            return Bucket(target["endpoint"], target["bucket"], "restore-points")
-        return Volume(target["path"])
-
-
-    @functools.cache
-    def find_logs() -> Store:
-        """Apart from the restore points, which are listed more often, and are fewer."""
-        target = configuration()["target"]
-        if "bucket" in target:
-            return Bucket(target["endpoint"], target["bucket"], "restore-logs")
-        return Volume(f"{target['path']}/log")
-
-
-    def openssl(source: pathlib.Path, result: pathlib.Path, *options: str) -> None:
-        """Encrypts a file, or decrypts it, and deletes the one that it was."""
-        command = ["openssl", "enc", *options, "-aes-256-ctr", "-pbkdf2", "-pass", "env:BACKUP_KEY"]
-        subprocess.run([*command, "-in", source, "-out", result], check=True)
-        source.unlink()
-
-
-    def digest(source: BinaryIO) -> str:
-        found = hashlib.sha256()
-        while chunk := source.read(CHUNK):
-            found.update(chunk)
-        return found.hexdigest()
-
-
-    def seal(text: str) -> str:
-        """What only those can write who have the key."""
-        return hmac.new(os.environb[b"BACKUP_KEY"], text.encode(), "sha256").hexdigest()
-
-
-    def seal_of(manifest: dict) -> str:
-        return seal(json.dumps(manifest, sort_keys=True))
-
-
-    def name_of_key() -> str:
-        return seal("key")[:12]
-
-
-    def finished(store: Store) -> list[str]:
-        """The names of all restore points, the oldest first."""
-        return sorted(file.split("/")[0] for file in store.files() if file.endswith(f"/{MANIFEST}"))
-
-
-    def read_manifest(store: Store, point: str) -> dict:
-        """What a restore point says of itself; ends the program where that cannot be right."""
-        known = finished(store)
-        if point not in known:
-            sys.exit(f"there is no restore point {point}\n  remedy: choose one of {', '.join(known) or 'none: there are none'}")
-        try:
-            with store.open(f"{point}/{MANIFEST}") as file:
-                manifest = json.load(file)
-            written, key = manifest.pop("seal"), manifest["key"]
-        except (ValueError, KeyError, TypeError, AttributeError):
-            refuse_damaged(point, MANIFEST)
-        if key != name_of_key():
-            remedy = f"put the key that it was made with into the Secret {configuration()['keySecret']}"
-            sys.exit(f"restore point {point} was encrypted with another key\n  remedy: {remedy}")
-        if not hmac.compare_digest(written, seal_of(manifest)):
-            refuse_damaged(point, MANIFEST)
-        return manifest
-
-
-    def refuse_damaged(point: str, file: str) -> NoReturn:
-        sys.exit(f"restore point {point} is damaged: {file} is not what was written\n  remedy: choose another one")
+    def save(folder: str, why: str) -> None:
+        if backup_save.save(pathlib.Path(folder), why) and "KEEP_POINTS" in os.environ:
+            backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
 
 
     def before(folder: str, restore: str = "") -> None:
         work = pathlib.Path(folder)
         is_next = restore and restore not in (work / "restores").read_text().splitlines()
-        save(folder, f"before the restore of {restore}" if is_next else "before an update")
-        releases = work / "releases.json"
-        releases.write_text(json.dumps(configuration()["releases"]))
-        find_store().write(TABLES, releases)
-
-
-    def save(folder: str, why: str) -> str | None:
-        """Returns the name of the restore point."""
-        work = pathlib.Path(folder)
-        databases = dict(line.split("\t") for line in (work / "databases.tsv").read_text().splitlines())
-        if not databases:
-            print("there are no databases yet, and nothing to save")
-            return None
-        store = find_store()
-        secrets = read_secrets()
-        (work / "keys.json").write_text(json.dumps(secrets))
-        files = {}
-        for name in ["databases.sql.zst", "keys.json"]:
-            encrypted = work / f"{name}.enc"
-            openssl(work / name, encrypted, "-e")
-            with encrypted.open("rb") as file:
-                files[encrypted.name] = digest(file)
-        manifest = {
-            "cloud": configuration()["cloud"],
-            "why": why,
-            "releases": read_tables(store),
-            "databases": {name: int(size) for name, size in databases.items()},
-            "files": files,
-            "key": name_of_key(),
-        }
-        point = free_name(store)
-        try:
-            for name in files:
-                store.write(f"{point}/{name}", work / name)
-            check_files(store, point, files)
-            (work / MANIFEST).write_text(json.dumps({**manifest, "seal": seal_of(manifest)}))
-            store.write(f"{point}/{MANIFEST}", work / MANIFEST)
-        except BaseException:
-            # Where that fails as well, it goes a day later.
-            with contextlib.suppress(Exception):
-                store.delete(point)
-            raise
-        size = sum((work / name).stat().st_size for name in files)
-        print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
-        delete_old(store)
-        return point
-
-
-    def follow(folder: str) -> None:
-        while True:
-            for copy in sorted(pathlib.Path(folder).glob("*Z")):
-                try:
-                    save_with_log(copy)
-                finally:
-                    # Whoever writes it begins anew.
-                    shutil.rmtree(copy)
-            time.sleep(1)
-
-
-    def save_with_log(copy: pathlib.Path) -> None:
-        """Until another copy takes its place, or other keys are needed to read what comes, or its log is a day long."""
-        secrets = read_secrets()
-        point = save(str(copy), FOLLOWED)
-        for saved in copy.glob("*.enc"):
-            saved.unlink()
-        while secrets == read_secrets() and not is_older(point, 1):
-            parts = sorted(copy.glob("*-*.sql.zst"))
-            for part in parts:
-                name = f"{point}/{part.name.removesuffix('.sql.zst')}"
-                encrypted = part.with_suffix(".enc")
-                openssl(part, encrypted, "-e")
-                find_logs().write(f"{name}-{seal_of_part(name, encrypted)}", encrypted)
-                encrypted.unlink()
-            if not parts and len(list(copy.parent.glob("*Z"))) > 1:
-                return
-            time.sleep(10)
-
-
-    def seal_of_part(name: str, encrypted: pathlib.Path) -> str:
-        with encrypted.open("rb") as file:
-            return seal(f"{name} {digest(file)}")[:32]
-
-
-    def read_tables(store: Store) -> dict:
-        if TABLES not in store.files():
-            return configuration()["releases"]
-        with store.open(TABLES) as file:
-            return json.load(file)
-
-
-    def read_secrets() -> dict[str, dict[str, str]]:
-        return {name: data for name in configuration()["keys"] if (data := read_secret(name))}
-
-
-    def read_secret(name: str) -> dict[str, str]:
-        """As Kubernetes encodes it; empty where there is none."""
-        try:
-            return keys.call(name).get("data") or {}
-        except urllib.error.HTTPError as error:
-            if error.code != 404:
-                raise
-            return {}
-
-
-    def free_name(store: Store) -> str:
-        taken = {file.split("/")[0] for file in store.files()}
-        while (name := time.strftime(TIME, time.gmtime())) in taken:
-            time.sleep(1)
-        return name
-
-
-    def check_files(store: Store, point: str, files: dict[str, str]) -> None:
-        for name, expected in files.items():
-            with store.open(f"{point}/{name}") as file:
-                if digest(file) != expected:
-                    refuse_damaged(point, name)
-
-
-    def delete_old(store: Store) -> None:
-        """What is neither among the newest nor young, and what an interrupted program has left a day ago."""
-        if "KEEP_POINTS" not in os.environ:
-            return
-        points, days = int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"])
-        all_finished = finished(store)
-        unfinished = {file.split("/")[0] for file in store.files()} - set(all_finished)
-        old = [point for point in all_finished[:-points] if is_older(point, days)]
-        for point in [*old, *(point for point in unfinished if is_older(point, 1))]:
-            store.delete(point)
-            find_logs().delete(point)
-            print(f"{point}: deleted")
-
-
-    def is_older(point: str, days: int) -> bool:
-        try:
-            made = calendar.timegm(time.strptime(point, TIME))
-        except ValueError:
-            return False  # It is somebody else's.
-        return time.time() - made > days * 86400
+        backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}" if is_next else "before an update")
+        backup_releases.write(work)
 
 
     def show() -> None:
-        """A line of JSON for each, the newest first."""
-        store = find_store()
-        for point in reversed(finished(store)):
-            manifest = read_manifest(store, point)
-            log = read_log(point) if manifest["why"] == FOLLOWED else []
-            print(json.dumps({"name": point, **manifest, **({"until": time_of(log[-1])} if log else {})}))
-
-
-    def read_log(point: str) -> list[str]:
-        """Its parts, in their order."""
-        return sorted(find_logs().files(point))
-
-
-    def time_of(part: str) -> str:
-        """When all was in it that had been written."""
-        return part.split("-")[1]
-
-
-    def fetch(asked: str, folder: str, *services: str) -> None:
-        store = find_store()
-        point, log = choose(store, asked)
-        manifest = read_manifest(store, point)
-        check_use(point, manifest, services)
-        for name, expected in manifest["files"].items():
-            encrypted = pathlib.Path(folder, name)
-            with store.open(f"{point}/{name}") as source, encrypted.open("wb") as result:
-                shutil.copyfileobj(source, result, CHUNK)
-            with encrypted.open("rb") as file:
-                if digest(file) != expected:
-                    refuse_damaged(point, name)
-            openssl(encrypted, encrypted.with_suffix(""), "-d")
-        if services:
-            forget_others(pathlib.Path(folder, "keys.json"), services)
-        if log:
-            fetch_log(point, log, pathlib.Path(folder))
-            pathlib.Path(folder, "log-end").write_text(asked)
-        print(f"{point}: is what was written{f', with its log until {min(asked, time_of(log[-1]))}' if log else ''}")
-
-
-    def choose(store: Store, asked: str) -> tuple[str, list[str]]:
-        """A restore point, and the parts of its log that lead from there to what is asked for."""
-        points = finished(store)
-        if asked in points:
-            return asked, []
-        end = asked
-        for point in reversed(points):
-            if asked != "latest" and point > asked:
+        """Prints a line of JSON per backup, newest first."""
+        for point, manifest in reversed(backup_manifest.read_all().items()):
+            if isinstance(manifest, backup_manifest.Unreadable):
+                print(json.dumps({"name": point, "unreadable": str(manifest)}))
                 continue
-            why = read_manifest(store, point)["why"]
-            # What was saved because something was to be restored is not what the cloud had last.
-            if why.startswith("before the restore"):
-                continue
-            if end == "latest":
-                end = point
-            log = read_log(point) if why == FOLLOWED else []
-            if log and time_of(log[-1]) >= end:
-                # What comes after it in the last part is left out where that is loaded.
-                return point, log if asked == "latest" else log[: bisect.bisect_left([*map(time_of, log)], asked) + 1]
-            if log:
-                break
-        if end == "latest":
-            sys.exit("there is no restore point yet\n  remedy: genestack backup")
-        return end, []
-
-
-    def fetch_log(point: str, log: list[str], folder: pathlib.Path) -> None:
-        """In one file, for zstd reads several that follow each other."""
-        encrypted, part = folder / "part.enc", folder / "part"
-        with (folder / "log.sql.zst").open("wb") as result:
-            for number, file in enumerate(log, 1):
-                with find_logs().open(file) as source, encrypted.open("wb") as copy:
-                    shutil.copyfileobj(source, copy, CHUNK)
-                name, _, written = file.rpartition("-")
-                if not name.startswith(f"{point}/{number:06}-") or seal_of_part(name, encrypted) != written:
-                    refuse_damaged(point, f"part {number} of its log")
-                openssl(encrypted, part, "-d")
-                with part.open("rb") as source:
-                    shutil.copyfileobj(source, result, CHUNK)
-
-
-    def forget_others(keys_file: pathlib.Path, services: tuple[str, ...]) -> None:
-        """Leaves only the Secrets of these services, which are named after them."""
-        secrets = json.loads(keys_file.read_text())
-        kept = {name: data for name, data in secrets.items() if name.startswith(tuple(f"{one}-" for one in services))}
-        keys_file.write_text(json.dumps(kept))
-
-
-    def check_use(point: str, manifest: dict, services: tuple[str, ...]) -> None:
-        """Refuses data that this cloud cannot use."""
-        cloud, today = configuration()["cloud"], configuration()["releases"]
-        if manifest["cloud"] != cloud:
-            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, if this cloud is to be that one"
-            sys.exit(f"restore point {point} is of the cloud {manifest['cloud']}, and this is {cloud}\n  remedy: {remedy}")
-        missing = [service for service in services if service not in manifest["databases"]]
-        if missing:
-            sys.exit(f"restore point {point} has no database of {', '.join(missing)}\n  remedy: choose a newer one")
-        newer = [
-            f"genestack:{service}.release to {then}"
-            for service, then in manifest["releases"].items()
-            if service in today and (not services or service in services) and then > today[service]
-        ]
-        if newer:
-            sys.exit(f"restore point {point} has tables of newer releases\n  remedy: set {', '.join(newer)}")
+            log = backup_log.parts(point) if manifest["why"] == backup_manifest.FOLLOWED else []
+            print(json.dumps({"name": point, **manifest, **({"until": backup_log.time_of(log[-1])} if log else {})}))
 
 
     def finish(folder: str, *servers: str) -> None:
-        put_keys(folder)
+        backup_keys.restore(json.loads(pathlib.Path(folder, "keys.json").read_text()))
         for server in servers:
-            with backup_retry.memcached(server) as connection:
-                connection.sendall(b"flush_all\r\n")
-                print(f"{server}: {connection.recv(64).decode().strip()}")
+            flush_cache(server)
 
 
-    def put_keys(folder: str) -> None:
-        secrets = json.loads(pathlib.Path(folder, "keys.json").read_text())
-        for name in configuration()["keys"]:
-            if name not in secrets:
-                continue
-            data = {key: base64.b64decode(value) for key, value in secrets[name].items()}
-            found, today = wait_for_secret(name)
-            if today != data:
-                keys.call(name, keys.patch_of(found, data))
-            print(f"{name}: has the keys of the restore point")
-
-
-    def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
-        """In a new cluster the Secrets are made meanwhile."""
-        for _ in range(300):
-            try:
-                return keys.read(name)
-            except urllib.error.HTTPError as error:
-                if error.code != 404:
-                    raise
-            time.sleep(1)
-        sys.exit(f"there is no Secret {name}")
+    def flush_cache(server: str) -> None:
+        with backup_retry.memcached(server) as connection:
+            connection.sendall(b"flush_all\r\n")
+            print(f"{server}: {connection.recv(64).decode().strip()}")
 
 
     def main(action: str, *arguments: str) -> None:
-        actions = {"save": save, "before": before, "follow": follow, "list": show, "fetch": fetch, "finish": finish}
+        actions = {
+            "save": save,
+            "before": before,
+            "follow": backup_follow.follow,
+            "list": show,
+            "fetch": backup_fetch.fetch,
+            "finish": finish,
+        }
         try:
             actions[action](*arguments)
         except Exception as error:
-            is_of_store = isinstance(error, OSError) or type(error).__module__.startswith("botocore.")
-            if not is_of_store or isinstance(error, urllib.error.URLError):
+            remedy = error.remedy if isinstance(error, backup_manifest.Unreadable) else backup_store.remedy_for(error)
+            if not remedy:
                 raise
-            remedy = "check genestack:backup.target, and its Secret"
-            if getattr(error, "errno", None) == errno.ENOSPC:
-                remedy = "set genestack:backup.target to a larger size; or keep fewer, with genestack:backup.keep"
             sys.exit(f"{error}\n  remedy: {remedy}")
 
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  scratch-server.sh: |
+    #!/bin/bash
+    # Runs another script of this folder against an empty MariaDB server without networking, and deletes the server afterwards.
+    #
+    #   scratch-server.sh FOLDER SCRIPT      runs SCRIPT FOLDER --socket=PATH; root has no password
+    set -euo pipefail
+    folder=$1 script=$2
+    home=$(mktemp --directory "$folder/server-XXXXXX")
+    socket=--socket=$home/socket
+    # It is the password for the cloud's server.
+    unset MYSQL_PWD
+
+    mariadb-install-db --no-defaults --datadir="$home/data" --auth-root-authentication-method=normal --skip-test-db >/dev/null
+    # Nothing has to survive a crash.
+    mariadbd --no-defaults "$socket" --datadir="$home/data" --pid-file="$home/pid" --skip-networking \
+      --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite --max-allowed-packet=256M 2>"$home/log" &
+    server=$!
+    trap 'kill "$server"; wait "$server" || true; rm --recursive "$home"' EXIT
+    until mariadb-admin "$socket" --user=root ping >/dev/null 2>&1; do
+      kill -0 "$server" || { cat "$home/log"; exit 1; }
+      sleep 1
+    done
+    bash "${0%/*}/$script" "$folder" "$socket"
+  test-restore.sh: |
+    #!/bin/bash
+    # Restores a fetched backup with the script of a real restore, then checks every table and foreign key. Runs under
+    # scratch-server.sh.
+    #
+    #   test-restore.sh FOLDER --socket=PATH
+    set -euo pipefail
+    folder=$1 socket=$2
+    server=("$socket" --user=root)
+    bash "${0%/*}/restore-databases.sh" "$socket" "$folder" "restore test" >/dev/null
+
+    # It says what is wrong, and ends well nevertheless.
+    wrong=$(mariadb-check "${server[@]}" --all-databases --check --extended --silent)
+    [ -z "$wrong" ] || { echo "$wrong"; exit 1; }
+
+    sql() { mariadb "${server[@]}" --batch --skip-column-names; }
+    # A dump is loaded without a look at foreign keys. A column that is NULL names no row.
+    keys=$(sql <<<"SELECT CONCAT('SELECT ''', table_schema, '.', table_name, ' names rows of ', referenced_table_name,
+        ' that are missing: ', constraint_name, ''' FROM \`', table_schema, '\`.\`', table_name, '\` child LEFT JOIN \`',
+        referenced_table_schema, '\`.\`', referenced_table_name, '\` parent ON ',
+        GROUP_CONCAT('child.\`', column_name, '\` = parent.\`', referenced_column_name, '\`' SEPARATOR ' AND '),
+        ' WHERE parent.\`', MIN(referenced_column_name), '\` IS NULL AND ',
+        GROUP_CONCAT('child.\`', column_name, '\` IS NOT NULL' SEPARATOR ' AND '), ' LIMIT 1;')
+      FROM information_schema.key_column_usage WHERE referenced_table_name IS NOT NULL
+      GROUP BY table_schema, table_name, constraint_name")
+    wrong=$(sql <<<"$keys")
+    [ -z "$wrong" ] || { echo "$wrong"; exit 1; }
+
+    sql <<<"
+      SELECT CONCAT(COUNT(DISTINCT table_schema), ' databases with ', COUNT(*), ' tables: loaded and checked')
+      FROM information_schema.tables WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')"
+  wait-for-database.sh: |
+    #!/bin/bash
+    # Waits until MariaDB accepts a connection. Where NetworkPolicies are enforced, a new pod's connections are refused until the
+    # network plugin has learned its address. Prints nothing on success, because the CLI parses the logs of these pods.
+    #
+    #   wait-for-database.sh OPTION...      OPTION: of the MariaDB client; CONNECT_DEADLINE_SECONDS defaults to 120
+    set -euo pipefail
+    deadline=${CONNECT_DEADLINE_SECONDS:-120}
+    # Unreachable or unknown host, connection closed by the proxy (also during the TLS handshake), too many connections, Galera node
+    # not ready, shutdown in progress. https://mariadb.com/kb/en/mariadb-error-code-reference/
+    transient='ERROR (2002|2003|2005|2006|2013|2026|1040|1047|1053)\b'
+
+    address=localhost
+    for option in "$@"; do
+      [[ $option != --host=* ]] || address=${option#--host=}:3306
+    done
+
+    until error=$(mariadb "$@" --connect-timeout=5 -e "SELECT 1" 2>&1 >/dev/null </dev/null); do
+      if [[ ! $error =~ $transient ]]; then
+        echo "Cannot log in to MariaDB at $address: $error" >&2
+        exit 1
+      fi
+      if ((SECONDS >= deadline)); then
+        echo "Cannot connect to MariaDB at $address after $deadline s: $error" >&2
+        echo "  remedy: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
+        exit 1
+      fi
+      sleep 1
+    done
 immutable: true
 kind: ConfigMap
 metadata:
@@ -2176,7 +3113,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-57bc8a96f427
+  name: backup-drill-programs-7a427a29cc06
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa
