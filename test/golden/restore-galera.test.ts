@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, before, describe, test } from "node:test";
@@ -29,6 +29,7 @@ describe("On a Galera node", { skip }, () => {
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), "genestack-galera-"));
     const root = await unpackImage();
+    writeFileSync(join(root, "etc/hosts"), "127.0.0.1 localhost\n");
     cpSync(programs, join(root, "programs"), { recursive: true });
     cpSync(resolve(__dirname, "../fixtures/backups/galera.sh"), join(root, "galera.sh"));
     const namespaces = ["--net", "--pid", "--fork", "--kill-child", `--mount-proc=${root}/proc`];

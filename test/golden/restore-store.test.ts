@@ -79,9 +79,13 @@ describe("In an S3 store with a private CA and a region", { skip }, () => {
     });
     const address = `127.0.0.1:${await freePort()}`;
     endpoint = `https://${address}`;
-    const server = [`--port=${address}`, `--region=${region}`, "--cert=ca.crt", "--key=tls.key"];
+    const server = [
+      `--port=${address}`,
+      `--region=${region}`,
+      `--cert=${folder}/ca.crt`,
+      `--key=${folder}/tls.key`,
+    ];
     store = spawn(program!, [...server, "posix", `--sidecar=${folder}/metadata`, `${folder}/data`], {
-      cwd: folder,
       env: { ROOT_ACCESS_KEY_ID: "access", ROOT_SECRET_ACCESS_KEY: "secret" },
       stdio: "ignore",
     });

@@ -28,7 +28,7 @@ POINT = "point"
 def retried_later(action: str) -> Iterator[None]:
     try:
         yield
-    except Exception as error:
+    except Exception as error:  # noqa: BLE001 - a restart would not help, and readiness reports the failure
         print(f"Cannot {action}, will retry: {error}", file=sys.stderr, flush=True)
 
 
