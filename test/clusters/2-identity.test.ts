@@ -20,7 +20,7 @@ import { cloudSettings } from "../../settings/read";
 import type { SettingsInput } from "../../settings/schema";
 import { type ApiServer, startApiServer } from "../support/api-server";
 import { installedPulumi, startBareCluster } from "../support/bare-cluster";
-import { eventually, kubectl, make } from "../support/cloud";
+import { eventually, kubectl, make, startJob } from "../support/cloud";
 import { plainProject } from "../support/sandbox";
 
 /* A stack belongs to one cluster. The tests follow one state, which the last release writes first. */
@@ -238,10 +238,13 @@ test("A backup is restored in the new cluster, and the restore does not act agai
   await assertIssuesTokens((await outputs()).adminPassword);
 
   const inCloud = (...args: string[]) => kubectl("-n", "openstack", ...args);
-  const keys = () => inCloud("get", "secret", "keystone-fernet-keys", "-o=jsonpath={.data}");
+  const keys = () => inCloud("get", "secret", "keystone-credential-keys", "-o=jsonpath={.data}");
   const restored = await keys();
-  await inCloud("create", "job", "rotate", "--from=cronjob/keystone-fernet-rotate");
-  await inCloud("wait", "job/rotate", "--for=condition=Complete", "--timeout=100s");
+  // The second rotation drops a key of the backup, which a repeated restore would add again.
+  for (const job of ["rotate-1", "rotate-2"]) {
+    await startJob("keystone-credential-rotate", job);
+    await inCloud("wait", `job/${job}`, "--for=condition=Complete", "--timeout=100s");
+  }
   const rotated = await keys();
   assert.ok(rotated !== restored, "the keys were not rotated");
   const patch = { spec: { template: { metadata: { annotations: { again: "yes" } } } } };

@@ -44,6 +44,9 @@ def show() -> None:
         if isinstance(manifest, backup_manifest.Unreadable):
             print(json.dumps({"name": point, "unreadable": str(manifest)}))
             continue
+        if not backup_manifest.is_own(manifest):
+            print(json.dumps({"name": point, "unreadable": f"it belongs to the cloud {manifest['cloud']}"}))
+            continue
         log = backup_log.parts(point) if manifest["why"] == backup_manifest.FOLLOWED else []
         print(json.dumps({"name": point, **manifest, **({"until": backup_log.time_of(log[-1])} if log else {})}))
 

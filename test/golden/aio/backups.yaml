@@ -150,7 +150,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-7a427a29cc06
+                      name: backup-drill-programs-971c15852d1a
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -330,7 +330,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-bf50f12f4716
+                      name: backup-before-programs-1ff271251510
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -338,7 +338,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-5c7ee6a83bdf
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-dd78d3734a5c
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -350,7 +350,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-5c7ee6a83bdf
+  name: backup-before-dd78d3734a5c
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -500,7 +500,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-bf50f12f4716
+                  name: backup-before-programs-1ff271251510
         - emptyDir: {}
           name: work
 ---
@@ -596,7 +596,7 @@ spec:
               - configMap:
                   name: backup-key-programs-56357d3494f0
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-bf50f12f4716
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-1ff271251510
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -773,7 +773,7 @@ data:
     def retried_later(action: str) -> Iterator[None]:
         try:
             yield
-        except Exception as error:
+        except Exception as error:  # noqa: BLE001 - a restart would not help, and readiness reports the failure
             print(f"Cannot {action}, will retry: {error}", file=sys.stderr, flush=True)
 
 
@@ -1695,6 +1695,9 @@ data:
             if isinstance(manifest, backup_manifest.Unreadable):
                 print(json.dumps({"name": point, "unreadable": str(manifest)}))
                 continue
+            if not backup_manifest.is_own(manifest):
+                print(json.dumps({"name": point, "unreadable": f"it belongs to the cloud {manifest['cloud']}"}))
+                continue
             log = backup_log.parts(point) if manifest["why"] == backup_manifest.FOLLOWED else []
             print(json.dumps({"name": point, **manifest, **({"until": backup_log.time_of(log[-1])} if log else {})}))
 
@@ -1769,10 +1772,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-bf50f12f4716
+  name: backup-before-programs-1ff271251510
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-7a427a29cc06
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-971c15852d1a
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -1977,7 +1980,7 @@ data:
     def retried_later(action: str) -> Iterator[None]:
         try:
             yield
-        except Exception as error:
+        except Exception as error:  # noqa: BLE001 - a restart would not help, and readiness reports the failure
             print(f"Cannot {action}, will retry: {error}", file=sys.stderr, flush=True)
 
 
@@ -2985,6 +2988,9 @@ data:
             if isinstance(manifest, backup_manifest.Unreadable):
                 print(json.dumps({"name": point, "unreadable": str(manifest)}))
                 continue
+            if not backup_manifest.is_own(manifest):
+                print(json.dumps({"name": point, "unreadable": f"it belongs to the cloud {manifest['cloud']}"}))
+                continue
             log = backup_log.parts(point) if manifest["why"] == backup_manifest.FOLLOWED else []
             print(json.dumps({"name": point, **manifest, **({"until": backup_log.time_of(log[-1])} if log else {})}))
 
@@ -3113,7 +3119,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-7a427a29cc06
+  name: backup-drill-programs-971c15852d1a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4

@@ -433,6 +433,12 @@ test("unreadable backups are listed as such, and hide no other", { skip }, async
   assert.match((await fetchPoint("latest")).stderr, RegExp(`is damaged: .*\n  remedy: restore ${good}`));
 });
 
+test("the backups of another domain are not offered", { skip }, async () => {
+  const name = await save();
+  const { stdout } = await restorePoints(["list"], { cloud: "other.example.org" });
+  assert.deepEqual(JSON.parse(stdout), { name, unreadable: "it belongs to the cloud cloud.example.org" });
+});
+
 test("retention leaves the backups of another key", { skip }, async () => {
   const foreign = await age(await save({ BACKUP_KEY: "another" }), 30);
   const own = await save({ KEEP_POINTS: "1", KEEP_DAYS: "0" });
