@@ -1,13 +1,13 @@
 """Stores the log of a backup: the changes to the databases and keys since its dump.
 
-    POINT/NUMBER-TIME-SEAL      a part of the binary log, which is complete up to TIME
-    keys-POINT/TIME-SEAL        all keys, when a change was noticed at TIME
+    POINT/NUMBER-TIME-SEAL              a part of the binary log, which is complete up to TIME
+    keys-POINT/TIME-MICROSECONDS-SEAL   all keys, when a change was noticed at TIME
 """
 
+import datetime
 import json
 import pathlib
 import shutil
-import time
 
 from backup_crypto import file_digest, openssl, seal
 from backup_keys import Data
@@ -36,7 +36,9 @@ def upload_keys(point: str, secrets: dict[str, Data], work: pathlib.Path) -> Non
     plain, encrypted = work / "new-keys", work / "new-keys.enc"
     plain.write_text(json.dumps(secrets))
     openssl(plain, encrypted, "-e")
-    upload(f"keys-{point}/{time.strftime(TIME, time.gmtime())}", encrypted)
+    # Changes within one second must sort by time too.
+    now = datetime.datetime.now(datetime.timezone.utc)
+    upload(f"keys-{point}/{now.strftime(TIME)}-{now:%f}", encrypted)
 
 
 def parts(point: str) -> list[str]:

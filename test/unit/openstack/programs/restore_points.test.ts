@@ -453,7 +453,7 @@ test(
       writeFileSync(join(folders.work, "databases.tsv"), "keystone\t1024\n");
       writeFileSync(join(folders.work, "databases.sql.zst"), dump);
       await restorePoints(["before", folders.work], { cloud, releases: { keystone } });
-      return JSON.parse((await restorePoints(["list"])).stdout.split("\n")[0]!).releases.keystone;
+      return JSON.parse((await restorePoints(["list"], { cloud })).stdout.split("\n")[0]!).releases.keystone;
     };
     await before("a", "2025.1");
     // As an earlier version writes it.
