@@ -4,10 +4,10 @@
     keys-POINT/TIME-MICROSECONDS-SEAL   all keys, when a change was noticed at TIME
 """
 
-import datetime
 import json
 import pathlib
 import shutil
+import time
 
 from backup_crypto import file_digest, openssl, seal
 from backup_keys import Data
@@ -37,8 +37,8 @@ def upload_keys(point: str, secrets: dict[str, Data], work: pathlib.Path) -> Non
     plain.write_text(json.dumps(secrets))
     openssl(plain, encrypted, "-e")
     # Changes within one second must sort by time too.
-    now = datetime.datetime.now(datetime.timezone.utc)
-    upload(f"keys-{point}/{now.strftime(TIME)}-{now:%f}", encrypted)
+    seconds, microseconds = divmod(time.time_ns() // 1000, 1_000_000)
+    upload(f"keys-{point}/{time.strftime(TIME, time.gmtime(seconds))}-{microseconds:06}", encrypted)
 
 
 def parts(point: str) -> list[str]:

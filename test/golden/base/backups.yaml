@@ -150,7 +150,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-971c15852d1a
+                      name: backup-drill-programs-c4d5b50df95e
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -330,7 +330,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-1ff271251510
+                      name: backup-before-programs-d66b3260a3ca
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -338,7 +338,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-37f88f04d5b1
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-afb4413b76ed
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -350,7 +350,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-37f88f04d5b1
+  name: backup-before-afb4413b76ed
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -500,7 +500,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-1ff271251510
+                  name: backup-before-programs-d66b3260a3ca
         - emptyDir: {}
           name: work
 ---
@@ -596,7 +596,7 @@ spec:
               - configMap:
                   name: backup-key-programs-56357d3494f0
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-1ff271251510
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-d66b3260a3ca
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -924,8 +924,8 @@ data:
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
-        POINT/NUMBER-TIME-SEAL      a part of the binary log, which is complete up to TIME
-        keys-POINT/TIME-SEAL        all keys, when a change was noticed at TIME
+        POINT/NUMBER-TIME-SEAL              a part of the binary log, which is complete up to TIME
+        keys-POINT/TIME-MICROSECONDS-SEAL   all keys, when a change was noticed at TIME
     """
 
     import json
@@ -960,7 +960,9 @@ data:
         plain, encrypted = work / "new-keys", work / "new-keys.enc"
         plain.write_text(json.dumps(secrets))
         openssl(plain, encrypted, "-e")
-        upload(f"keys-{point}/{time.strftime(TIME, time.gmtime())}", encrypted)
+        # Changes within one second must sort by time too.
+        seconds, microseconds = divmod(time.time_ns() // 1000, 1_000_000)
+        upload(f"keys-{point}/{time.strftime(TIME, time.gmtime(seconds))}-{microseconds:06}", encrypted)
 
 
     def parts(point: str) -> list[str]:
@@ -1772,10 +1774,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-1ff271251510
+  name: backup-before-programs-d66b3260a3ca
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-971c15852d1a
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-c4d5b50df95e
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -2131,8 +2133,8 @@ data:
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
-        POINT/NUMBER-TIME-SEAL      a part of the binary log, which is complete up to TIME
-        keys-POINT/TIME-SEAL        all keys, when a change was noticed at TIME
+        POINT/NUMBER-TIME-SEAL              a part of the binary log, which is complete up to TIME
+        keys-POINT/TIME-MICROSECONDS-SEAL   all keys, when a change was noticed at TIME
     """
 
     import json
@@ -2167,7 +2169,9 @@ data:
         plain, encrypted = work / "new-keys", work / "new-keys.enc"
         plain.write_text(json.dumps(secrets))
         openssl(plain, encrypted, "-e")
-        upload(f"keys-{point}/{time.strftime(TIME, time.gmtime())}", encrypted)
+        # Changes within one second must sort by time too.
+        seconds, microseconds = divmod(time.time_ns() // 1000, 1_000_000)
+        upload(f"keys-{point}/{time.strftime(TIME, time.gmtime(seconds))}-{microseconds:06}", encrypted)
 
 
     def parts(point: str) -> list[str]:
@@ -3119,7 +3123,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-971c15852d1a
+  name: backup-drill-programs-c4d5b50df95e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa
