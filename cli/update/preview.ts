@@ -48,10 +48,14 @@ export async function checkPreviews(
   });
 }
 
+/** Its update changes no object. One is pending after a command that forced patches (apply.ts). */
+const isProvider = (urn: string): boolean => urn.includes("::pulumi:providers:");
+
 function changesIn(json: string): string[] {
   const { steps = [] } = JSON.parse(json) as { steps?: { op: string; urn: string }[] };
   return steps
     .filter(({ op }) => ["create", "update", "replace", "delete"].includes(op))
+    .filter(({ op, urn }) => !(op === "update" && isProvider(urn)))
     .map(({ op, urn }) => {
       const [, , type = "", name] = urn.split("::");
       return `${op} ${type.split(":").at(-1)} ${name}`;
