@@ -1,6 +1,5 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { UserError } from "../components/error";
-import { attempt, run } from "../local/run";
+import { type CronJob, findCronJob, JobFailed, type PodSpec, runJob } from "./jobs";
 
 /* Restore points are known to the pods that make them: what is asked about them here is asked in a Job like theirs. */
 
@@ -15,46 +14,27 @@ export interface RestorePoint {
   releases: Record<string, string>;
   /** Bytes of each database on its server. */
   databases: Record<string, number>;
+  /** Checksum of each database's schema. Not in format 1. */
+  schemas?: Record<string, string>;
+  /** UID of a Secret in the cluster that took it. Not in format 1. */
+  origin?: string;
   /** The last moment to which its log leads, where it has one. */
   until?: string;
 }
 
-/** An unreadable backup is damaged, or was encrypted with another key. */
+/** An unreadable backup is damaged, or belongs to another encryption key or domain. */
 export type Listed = RestorePoint | { name: string; unreadable: string };
 
 export const isReadable = (backup: Listed): backup is RestorePoint => !("unreadable" in backup);
 
-class JobFailed extends UserError {
-  constructor(readonly output: string) {
-    super("the Job has failed", { why: output });
-  }
-}
-
-const namespace = "openstack";
-
 /** The CronJob that makes restore points, or tries the newest one; undefined where there is no cloud that has it. */
-export async function findSchedule(name: "points" | "drill" = "points"): Promise<CronJob | undefined> {
-  const cronJob = `backup-${name}`;
-  const args = ["get", "cronjob", "--namespace", namespace, cronJob, "--ignore-not-found", "--output=json"];
-  const json = await run("kubectl", args, { timeout: 60 });
-  return json.trim() === "" ? undefined : (JSON.parse(json) as CronJob);
-}
+export const findSchedule = (name: "points" | "drill" = "points"): Promise<CronJob | undefined> =>
+  findCronJob(`backup-${name}`);
 
 export const noBackups = (): UserError =>
   new UserError("the cluster has no cloud that makes restore points", {
     remedy: "run `pulumi up`, which makes what they need",
   });
-
-interface CronJob {
-  spec: { jobTemplate: { spec: JobSpec } };
-}
-interface Container {
-  command: string[];
-}
-interface JobSpec {
-  template: { metadata: object; spec: { initContainers?: Container[]; containers: [Container] } };
-  [field: string]: unknown;
-}
 
 /** Makes a restore point now, and returns what is said about it. */
 export function makeRestorePoint(schedule: CronJob): Promise<string> {
@@ -98,13 +78,7 @@ function partialList(error: unknown): string {
 export async function lossSince(schedule: CronJob, moment: string, services?: string[]): Promise<string> {
   const where = services ? ` in the databases of ${services.join(", ")}` : "";
   const loss = `All changes${where} after ${moment} will be lost. A backup is taken first.`;
-  const rows = await runJob(schedule, (pod) => {
-    const dump = pod.initContainers!.find(({ command }) => command[1]?.endsWith("/dump-databases.sh"))!;
-    const [bash, script, , ...server] = dump.command;
-    dump.command = [bash!, script!.replace(/[^/]+$/, "count-rows.sh"), moment, ...server];
-    pod.containers = [dump];
-    delete pod.initContainers;
-  }).catch(() => undefined);
+  const rows = await runJob(schedule, asReader("count-rows.sh", moment)).catch(() => undefined);
   // The programs of a cloud that another commit has made may not know.
   if (rows === undefined) return loss;
   const counts = rows
@@ -115,68 +89,20 @@ export async function lossSince(schedule: CronJob, moment: string, services?: st
   return `${loss} New rows since then: ${counts.join(", ") || "none"}.`;
 }
 
-type PodSpec = JobSpec["template"]["spec"];
+/** The current version of each database's schema, as in a backup's `schemas`. Undefined where they cannot be read. */
+export async function schemaVersions(schedule: CronJob): Promise<Record<string, string> | undefined> {
+  const output = await runJob(schedule, asReader("schema-versions.sh")).catch(() => "");
+  const rows = [...output.matchAll(/^(\w+)\t(\d+)$/gm)].map(([, database, version]) => [database, version]);
+  return rows.length > 0 ? Object.fromEntries(rows) : undefined;
+}
 
-/**
- * Runs a Job as the schedule would, changed a little, and returns what it wrote. The pod keeps the CronJob's nodeSelector and
- * tolerations, and the labels that its NetworkPolicies select.
- */
-async function runJob(schedule: CronJob, change: (pod: PodSpec) => void): Promise<string> {
-  const spec = structuredClone(schedule.spec.jobTemplate.spec);
-  change(spec.template.spec);
-  const object = {
-    apiVersion: "batch/v1",
-    kind: "Job",
-    metadata: { generateName: "backup-by-hand-", namespace },
-    // Should nobody be left to delete it.
-    spec: { ...spec, backoffLimit: 0, ttlSecondsAfterFinished: 3600 },
+/** Makes a pod run only a script, with the account that dumps the databases. */
+const asReader =
+  (script: string, ...args: string[]) =>
+  (pod: PodSpec): void => {
+    const dump = pod.initContainers!.find(({ command }) => command[1]?.endsWith("/dump-databases.sh"))!;
+    const [bash, path, , ...server] = dump.command;
+    dump.command = [bash!, path!.replace(/[^/]+$/, script), ...args, ...server];
+    pod.containers = [dump];
+    delete pod.initContainers;
   };
-  const create = ["create", "--filename=-", "--output=name"];
-  const job = (await run("kubectl", create, { input: JSON.stringify(object), timeout: 60 })).trim();
-  try {
-    const isDone = await ended(job);
-    const all = ["logs", "--namespace", namespace, job, "--all-containers", "--tail=-1"];
-    const { stdout, stderr } = await attempt("kubectl", all, { timeout: 60 });
-    if (isDone) return stdout;
-    throw new JobFailed((stdout || stderr).trim());
-  } finally {
-    const remove = ["delete", "--namespace", namespace, job, "--wait=false"];
-    await attempt("kubectl", remove, { timeout: 60 });
-  }
-}
-
-interface Condition {
-  type: string;
-  status: string;
-}
-
-/** Waits for its end, and tells whether it has succeeded. */
-async function ended(job: string): Promise<boolean> {
-  for (;;) {
-    const get = ["get", "--namespace", namespace, job, "--output=json"];
-    const { status } = JSON.parse(await run("kubectl", get, { timeout: 60 })) as {
-      status: { conditions?: Condition[] };
-    };
-    const is = (type: string) =>
-      status.conditions?.some((condition) => condition.type === type && condition.status === "True");
-    if (is("Complete")) return true;
-    if (is("Failed")) return false;
-    await refuseImpossible(job);
-    await sleep(1000);
-  }
-}
-
-/** A pod that lacks something of its environment waits for ever. */
-async function refuseImpossible(job: string): Promise<void> {
-  const selector = `--selector=batch.kubernetes.io/job-name=${job.split("/").pop()}`;
-  const waiting = "{.items[*].status['initContainerStatuses','containerStatuses'][*].state.waiting}";
-  const output = `--output=jsonpath=${waiting}`;
-  const { stdout } = await attempt("kubectl", ["get", "pods", "--namespace", namespace, selector, output], {
-    timeout: 60,
-  });
-  if (stdout.includes("CreateContainerConfigError"))
-    throw new UserError("the Job cannot start", {
-      why: stdout,
-      remedy: "make the Secret that genestack:backup.target names, with all its keys",
-    });
-}

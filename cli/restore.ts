@@ -4,8 +4,8 @@ export const restore: Command = {
   summary: "restore a cloud from a backup",
   help: `usage: genestack restore BACKUP [--services NAMES] [--stack NAME] [--yes] [--allow-changes]
        genestack restore --drill
-  Previews, asks, backs up the current data, and restores the databases and their encryption keys with \`pulumi up\`.
-  On an empty cluster it deploys the cloud first. See docs/restore.md.
+  Asks, backs up the current data, and restores the databases and their encryption keys. If the stack has changed since the
+  backup, it previews and runs \`pulumi up\`. On an empty cluster it deploys the cloud first. See docs/restore.md.
   BACKUP            a name from \`genestack backup list\`, a moment of the binary log in the same form, or latest
   --services NAMES  restore only these databases, such as glance,heat
   --stack NAME      ${stackHelp}

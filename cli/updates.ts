@@ -6,6 +6,7 @@ export interface PulumiUpdate {
   version: number;
   kind: string;
   startTime: string;
+  endTime?: string;
   environment: Record<string, string>;
   config?: Record<string, { value?: string; objectValue?: unknown; secret: boolean }>;
   result: string;

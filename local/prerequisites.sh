@@ -4,7 +4,7 @@
 # `registry-server` of the tests. Installs only what is missing.
 set -eu
 
-packages="ca-certificates python3-venv tar"
+packages="ca-certificates gpg python3-venv tar"
 case $1 in
   node) packages="$packages conntrack containerd containernetworking-plugins docker-registry e2fsprogs iproute2 ipset iptables
 iputils-ping mmdebstrap nftables openssh-client openssl procps runc skopeo socat" ;;

@@ -1,5 +1,15 @@
 import { messageOf, UserError } from "../../components/error";
-import { componentOf, exec, listPods, mountPath, type Pod, podsOf, runningPod, runScript } from "./pods";
+import {
+  componentOf,
+  exec,
+  listPods,
+  mountPath,
+  type Pod,
+  podsOf,
+  refuseRunningRestore,
+  runningPod,
+  runScript,
+} from "./pods";
 
 type Kind = "instance" | "volume" | "image";
 
@@ -79,8 +89,7 @@ function checkCloud(pods: Pod[]): void {
     throw new UserError("No cloud was found in namespace openstack", {
       remedy: "point KUBECONFIG at the cloud's cluster",
     });
-  if (podsOf(pods, "backup", /^restore$/).some(({ status }) => ["Pending", "Running"].includes(status.phase)))
-    throw new UserError("A restore is running", { remedy: "wait until it has finished" });
+  refuseRunningRestore(pods);
 }
 
 async function listDomains(pods: Pod[], node: string | undefined): Promise<Domain[]> {

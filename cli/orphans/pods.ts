@@ -28,6 +28,11 @@ export const podsOf = (pods: Pod[], service: string, component: RegExp): Pod[] =
     (pod) => pod.metadata.labels["app.kubernetes.io/name"] === service && component.test(componentOf(pod)),
   );
 
+export function refuseRunningRestore(pods: Pod[]): void {
+  if (podsOf(pods, "backup", /restore$/).some(({ status }) => ["Pending", "Running"].includes(status.phase)))
+    throw new UserError("A restore is running", { remedy: "wait until it has finished" });
+}
+
 export function runningPod(pods: Pod[], service: string, component: string): Pod {
   const pod = podsOf(pods, service, new RegExp(`^${component}$`)).find(
     ({ metadata, status }) => status.phase === "Running" && !metadata.deletionTimestamp,

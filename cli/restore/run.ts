@@ -4,17 +4,18 @@ import { pointName, restorable } from "../../settings/backup";
 import { textOf } from "../backup";
 import { parse, UsageError } from "../command";
 import { settingsOf } from "../images/stack";
-import { printOrphans } from "../orphans";
 import { findSchedule, lossSince, noBackups, restorePoints, tryRestorePoint } from "../restore-points";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
-import { editedSettings, isUnfinished, lastUpdate } from "../update/history";
+import { editedSettings, isDeployed, isUnfinished, lastUpdate } from "../update/history";
 import { updateOptions } from "../update/options";
-import { requireTerminal } from "../update/prompt";
-import { withRestore, withSetting } from "../update/stack-file";
+import { confirmChange, requireTerminal } from "../update/prompt";
+import { restoreSetting, withSetting } from "../update/stack-file";
 import { findTarget, type Target } from "../update/target";
 import { chooseBackup } from "./choose";
+import { findTemplates, restoreDirectly } from "./direct";
 import { reconcile } from "./reconcile";
+import { type Request, restoreNow, undoneServices, withRestore } from "./request";
 
 export async function runRestore(args: string[]): Promise<number> {
   const { values, positionals } = parse(args, {
@@ -31,16 +32,23 @@ export async function runRestore(args: string[]): Promise<number> {
   const services = values.services === undefined ? undefined : readServices(values.services);
   const target = await findTarget(await chooseStack(values.stack));
   if (target.moves) await announceMove(target, services);
-  const point = await announceRestore(target, asked, services);
+  const request = await announceRestore(target, asked, services);
   if (!values.yes) requireTerminal("pass --yes");
-  const change = {
-    verb: target.moves ? "Move and restore" : "Restore",
-    edit: (file: string) => withRestore(file, point, services),
-    baseline: values["allow-changes"] ? undefined : baselineOf(target),
-  };
-  if (!(await applyChange(target, change, values.yes))) return 1;
-  if (!services) await reconcile();
-  else if (services.includes("glance")) await printOrphans();
+  const allowsChanges = values["allow-changes"];
+  const needsUpdate = allowsChanges || !isDeployed(target) || undoneServices(target, request)?.length !== 0;
+  const templates = needsUpdate ? undefined : await findTemplates();
+  if (templates) {
+    if (!values.yes && !(await confirmChange("Restore", target))) return 1;
+    await restoreDirectly(templates, restoreNow(request));
+  } else {
+    const change = {
+      verb: target.moves ? "Move and restore" : "Restore",
+      edit: (file: string) => withRestore(file, target, request),
+      baseline: allowsChanges ? undefined : baselineOf(target),
+    };
+    if (!(await applyChange(target, change, values.yes))) return 1;
+  }
+  await reconcile(services);
   return 0;
 }
 
@@ -81,20 +89,18 @@ async function announceMove({ stack, context }: Target, services?: string[]): Pr
   );
 }
 
-/** Says what the restore does, and returns the moment to restore. Without a cloud, the restore Job resolves it. */
-async function announceRestore({ context }: Target, asked: string, services?: string[]): Promise<string> {
+/** Says what the restore does, and chooses the backup. Without a cloud, the restore Job chooses it. */
+async function announceRestore({ context }: Target, asked: string, services?: string[]): Promise<Request> {
   const schedule = await findSchedule();
   if (!schedule) {
     console.log(`Cluster "${context}" has no cloud yet. It will be deployed from the backup ${asked}.`);
-    return asked;
+    return { point: asked, services };
   }
   const { backup, moment } = chooseBackup(asked, await restorePoints(schedule));
-  const restarts =
-    services && !services.includes("keystone") ? `Only ${services.join(", ")}` : "The services";
   console.log(textOf(backup));
   console.log(await lossSince(schedule, moment, services));
-  console.log(`The contents of images, volumes and instances stay as they are. ${restarts} restart.`);
-  return moment;
+  console.log("The contents of images, volumes and instances stay as they are. Affected services restart.");
+  return { point: moment, backup, services };
 }
 
 /** The stack file without this restore. A new cluster and an unfinished update have pending changes by nature. */
@@ -105,9 +111,5 @@ function baselineOf(target: Target): string | undefined {
     console.log("The last update did not finish. Its remaining changes are applied too.");
     return undefined;
   }
-  return withSetting(
-    file,
-    "genestack:restore",
-    lastUpdate(target)?.config?.["genestack:restore"]?.objectValue,
-  );
+  return withSetting(file, restoreSetting, lastUpdate(target)?.config?.[restoreSetting]?.objectValue);
 }

@@ -1,6 +1,7 @@
 import type { KubeObject } from "../../components/chart/object";
 import { hasStarted, migrationSelector } from "../../components/preflight/tables";
 import { run } from "../../local/run";
+import { outcomeOf } from "../jobs";
 
 const kubectl = (...args: string[]): Promise<string> =>
   run("kubectl", [...args, "--namespace=openstack"], { timeout: 400 });
@@ -17,7 +18,7 @@ export async function readMigrationJobs(): Promise<KubeObject[]> {
  * @returns how to resume them
  */
 export async function suspendJobs(jobs: KubeObject[]): Promise<() => Promise<void>> {
-  const running = jobs.filter((job) => hasStarted(job) && !hasEnded(job));
+  const running = jobs.filter((job) => hasStarted(job) && !outcomeOf(job));
   for (const job of running) {
     console.error(`Stopping the migration ${job.metadata.name}...`);
     await setSuspended(job, true);
@@ -28,12 +29,6 @@ export async function suspendJobs(jobs: KubeObject[]): Promise<() => Promise<voi
     for (const job of running) await setSuspended(job, job.spec.suspend === true);
   };
 }
-
-const hasEnded = ({ status }: KubeObject): boolean =>
-  (status?.conditions ?? []).some(
-    (condition: { type: string; status: string }) =>
-      ["Complete", "Failed"].includes(condition.type) && condition.status === "True",
-  );
 
 const setSuspended = ({ metadata }: KubeObject, suspend: boolean): Promise<string> =>
   kubectl("patch", "job", metadata.name, "--type=merge", `--patch=${JSON.stringify({ spec: { suspend } })}`);

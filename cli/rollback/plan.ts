@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { KubeObject } from "../../components/chart/object";
 import { UserError } from "../../components/error";
 import { migrationsOf, releaseOfJob, serviceOfJob } from "../../components/preflight/tables";
@@ -25,22 +26,49 @@ const isNewer = (service: string, release: string | undefined, wanted: Releases)
 export const newerJobsOf = (jobs: KubeObject[], wanted: Releases): KubeObject[] =>
   jobs.filter((job) => isNewer(serviceOfJob(job), releaseOfJob(job), wanted));
 
-/**
- * Reads the schema versions from the cluster's migration Jobs, including those that failed or still run.
- *
- * @param recorded releases of the applied updates, for services whose Jobs are missing or have no release in their image tag
- */
-export function newerSchemas(wanted: Releases, jobs: KubeObject[], recorded: Releases[]): NewerSchema[] {
-  return Object.entries(wanted).flatMap(([service, release]) => {
-    const own = jobs.filter((job) => serviceOfJob(job) === service);
-    const isKnown = own.length > 0 && own.every((job) => releaseOfJob(job) !== undefined);
-    const [since] = migrationsOf(own)
+/** Services for which an update has tried a release with a newer schema, however far it got. */
+export const upgradedServices = (wanted: Releases, jobs: KubeObject[], recorded: Releases[]): string[] =>
+  Object.keys(wanted).filter(
+    (service) =>
+      newerJobsOf(jobs, wanted).some((job) => serviceOfJob(job) === service) ||
+      recorded.some((releases) => isNewer(service, releases[service], wanted)),
+  );
+
+/** What the cluster says about the databases. */
+export interface Evidence {
+  /** Checksum of each database's schema now. Undefined where it cannot be read. */
+  versions?: Record<string, string>;
+  backups: RestorePoint[];
+  /** Migration Jobs, including those that failed or still run. */
+  jobs: KubeObject[];
+}
+
+/** Those of the upgraded services whose databases have changed. */
+export function newerSchemas(services: string[], wanted: Releases, evidence: Evidence): NewerSchema[] {
+  return services.flatMap((service) => {
+    const schema = tablesOf(service, wanted[service]!);
+    const jobs = evidence.jobs.filter((job) => serviceOfJob(job) === service);
+    // A migration that has started counts in any case: it may be about to change the schema, or have changed only rows.
+    const [since] = migrationsOf(jobs)
       .filter((migration) => isNewer(service, migration.release, wanted))
       .map(({ ended }) => ended)
       .sort();
-    const isRecorded = !isKnown && recorded.some((releases) => isNewer(service, releases[service], wanted));
-    return since !== undefined || isRecorded ? [{ service, wanted: tablesOf(service, release), since }] : [];
+    const namesReleases = jobs.length > 0 && jobs.every((job) => releaseOfJob(job) !== undefined);
+    const isReadable = hasSchema(service, schema, evidence) ?? namesReleases;
+    return since === undefined && isReadable ? [] : [{ service, wanted: schema, since }];
   });
+}
+
+/** Whether a service's databases are as in a backup with that schema. Undefined where there is nothing to compare. */
+function hasSchema(service: string, schema: string, { versions, backups }: Evidence): boolean | undefined {
+  // Nova has nova_api and nova_cell0 too.
+  const own = (all: Record<string, string>): [string, string][] =>
+    Object.entries(all).filter(([database]) => database.split("_")[0] === service);
+  const known = backups.flatMap(({ releases, schemas }) =>
+    schemas && releases[service] === schema ? [schemas] : [],
+  );
+  if (!versions || known.length === 0) return undefined;
+  return known.some((schemas) => isDeepStrictEqual(own(schemas), own(versions)));
 }
 
 /**

@@ -1,5 +1,4 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import type { KubeObject } from "../../components/chart/object";
 import { UserError } from "../../components/error";
 import { attempt, type RunResult } from "../../local/run";
@@ -7,15 +6,24 @@ import { releaseOf } from "../../settings/images";
 import { textOf } from "../backup";
 import { linesOf, minuteOf } from "../history";
 import { settingsOf } from "../images/stack";
-import { findSchedule, isReadable, lossSince, noBackups, restorePoints } from "../restore-points";
+import {
+  findSchedule,
+  isReadable,
+  lossSince,
+  noBackups,
+  type RestorePoint,
+  restorePoints,
+  schemaVersions,
+} from "../restore-points";
+import { withRestore } from "../restore/request";
 import { stackFolder } from "../stack";
-import { appliedUpdates, editedSettings, isUnfinished } from "../update/history";
-import { withDraft, withRestore } from "../update/stack-file";
+import { appliedUpdates, defaultSettings, editedSettings, isUnfinished } from "../update/history";
+import { withDraft } from "../update/stack-file";
 import type { Target } from "../update/target";
 import { type PulumiUpdate, recordOf, releasesAt, releasesIn, updatesOf } from "../updates";
 import { readMigrationJobs } from "./migrations";
-import { backupBefore, type NewerSchema, newerJobsOf, newerSchemas, type Releases } from "./plan";
-import { configIn, defaultsIn, encryptedSettings, isOwnSetting, withSettingsOf } from "./stack-file";
+import { backupBefore, newerJobsOf, newerSchemas, type Releases, upgradedServices } from "./plan";
+import { configIn, encryptedSettings, isOwnSetting, withSettingsOf } from "./stack-file";
 
 export interface Rollback {
   /** What it does, for the user. */
@@ -33,7 +41,7 @@ export async function prepareRollback(target: Target, number: number): Promise<R
   const to = updateToReturnTo(target, number);
   await refuseOtherProgram(to);
   const file = readFileSync(target.file, "utf8");
-  const defaults = defaultsIn(readFileSync(join(stackFolder(), "Pulumi.yaml"), "utf8"));
+  const defaults = defaultSettings();
   const edited = withSettingsOf(file, to, defaults);
   const wanted = await releasesOfDraft(target.stack, edited);
 
@@ -46,7 +54,7 @@ export async function prepareRollback(target: Target, number: number): Promise<R
   await refuseLoss(target.file, editedSettings(target, file));
   const from = wasKilled ? { ...last, config: { ...last.config, ...configIn(file) } } : last;
   const recorded = [from, ...applied].map((update) => releasesIn(update, defaultReleases));
-  const data = await planData(newerSchemas(wanted, jobs, recorded));
+  const data = await planData(upgradedServices(wanted, jobs, recorded), wanted, jobs);
 
   const { settings, releases } = updatesOf([to, from], defaultReleases)[0]!;
   const changed = Object.entries(settings).filter(([path]) => isOwnSetting(path));
@@ -61,7 +69,8 @@ export async function prepareRollback(target: Target, number: number): Promise<R
       ),
       data?.text ?? "data stays as it is",
     ].join("\n  "),
-    edit: () => (data ? withRestore(edited, data.backup) : edited),
+    edit: () =>
+      data ? withRestore(edited, target, { point: data.backup.name, backup: data.backup }) : edited,
     baseline: isSettled ? withSettingsOf(file, last, defaults) : undefined,
     newerJobs,
     restoresData: data !== undefined,
@@ -86,15 +95,21 @@ async function releasesOfDraft(stack: string, text: string): Promise<Releases> {
   return Object.fromEntries(settings.services.map((service) => [service, releaseOf(settings, service)]));
 }
 
-async function planData(schemas: NewerSchema[]): Promise<{ backup: string; text: string } | undefined> {
-  if (schemas.length === 0) return undefined;
+/** The backup to restore; undefined where the wanted releases can read the databases. */
+async function planData(
+  upgraded: string[],
+  wanted: Releases,
+  jobs: KubeObject[],
+): Promise<{ backup: RestorePoint; text: string } | undefined> {
+  if (upgraded.length === 0) return undefined;
   const schedule = await findSchedule();
   if (!schedule) throw noBackups();
-  const backup = backupBefore(schemas, (await restorePoints(schedule)).filter(isReadable));
-  return {
-    backup: backup.name,
-    text: `data of ${textOf(backup)}\n  ${await lossSince(schedule, backup.name)}`,
-  };
+  const [listed, versions] = await Promise.all([restorePoints(schedule), schemaVersions(schedule)]);
+  const backups = listed.filter(isReadable);
+  const schemas = newerSchemas(upgraded, wanted, { versions, backups, jobs });
+  if (schemas.length === 0) return undefined;
+  const backup = backupBefore(schemas, backups);
+  return { backup, text: `data of ${textOf(backup)}\n  ${await lossSince(schedule, backup.name)}` };
 }
 
 /** Settings that were neither deployed nor committed would be lost. */
@@ -112,7 +127,7 @@ async function refuseLoss(path: string, keys: string[]): Promise<void> {
 async function compareProgram({ environment }: PulumiUpdate): Promise<Omit<RunResult, "stdout">> {
   const commit = environment["git.head"];
   if (commit === undefined) return { code: 0, stderr: "" };
-  const paths = [".", ":(exclude)Pulumi.*.yaml", ":(exclude)docs", ":(exclude)*.md"];
+  const paths = [".", ":(exclude)Pulumi.*.yaml", ":(exclude)docs", ":(exclude)test", ":(exclude)*.md"];
   return attempt("git", ["diff", "--quiet", commit, "--", ...paths], { cwd: stackFolder() });
 }
 

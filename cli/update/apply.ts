@@ -6,7 +6,7 @@ import { stackFolder } from "../stack";
 import { interruptible } from "./interrupt";
 import { passphraseEnvironment } from "./passphrase";
 import { checkPreviews } from "./preview";
-import { confirm } from "./prompt";
+import { confirmChange } from "./prompt";
 import { withSetting } from "./stack-file";
 import type { Target } from "./target";
 
@@ -26,7 +26,7 @@ const moveSetting = "genestack:moveToCluster";
 /** Previews, asks and runs `pulumi up`. Unless the update begins, everything stays as it was. Returns false if declined. */
 export const applyChange = (target: Target, change: Change, yes: boolean): Promise<boolean> =>
   interruptible(async (signal) => {
-    const { stack, file, context, moves } = target;
+    const { file, moves } = target;
     const pulumi = pulumiOn(target, await passphraseEnvironment(target, signal));
     const undo: (() => unknown)[] = [];
     try {
@@ -42,8 +42,7 @@ export const applyChange = (target: Target, change: Change, yes: boolean): Promi
       await checkPreviews(pulumi, { planned, baseline: change.baseline }, flags).finally(() =>
         signal.throwIfAborted(),
       );
-      const question = `${change.verb} stack "${stack}" on cluster "${context}"?`;
-      if (!yes && !(await confirm(question, signal))) return false;
+      if (!yes && !(await confirmChange(change.verb, target, signal))) return false;
 
       if (change.prepare) undo.push(await change.prepare());
       signal.throwIfAborted();

@@ -1,4 +1,7 @@
-import { undeployed } from "../rollback/stack-file";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { configIn, defaultsIn, undeployed, withSettingsOf } from "../rollback/stack-file";
+import { stackFolder } from "../stack";
 import type { PulumiUpdate } from "../updates";
 import type { Target } from "./target";
 
@@ -19,4 +22,16 @@ export function editedSettings(target: Target, file: string): string[] {
   if (target.state?.hasPendingOperations) return [];
   const [first = [], ...others] = appliedUpdates(target).map((update) => undeployed(file, update));
   return first.filter((key) => others.every((keys) => keys.includes(key)));
+}
+
+export const defaultSettings = (): Record<string, unknown> =>
+  defaultsIn(readFileSync(join(stackFolder(), "Pulumi.yaml"), "utf8"));
+
+/** Whether the last update succeeded, with the settings that the stack file has now. */
+export function isDeployed(target: Target): boolean {
+  if (isUnfinished(target)) return false;
+  const file = readFileSync(target.file, "utf8");
+  const deployed = withSettingsOf(file, lastUpdate(target)!, defaultSettings());
+  const isRemoved = Object.keys(configIn(deployed)).some((key) => !(key in configIn(file)));
+  return !isRemoved && editedSettings(target, file).length === 0;
 }

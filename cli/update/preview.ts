@@ -1,7 +1,7 @@
 import { UserError } from "../../components/error";
 import type { RunResult } from "../../local/run";
 import { errorsIn } from "../plan/preview";
-import { withDraft } from "./stack-file";
+import { restoreSetting, withDraft, withSetting } from "./stack-file";
 
 /** Runs a Pulumi command on the target's stack. */
 export type Pulumi = (args: string[]) => Promise<RunResult>;
@@ -23,10 +23,11 @@ export async function checkPreviews(
 ): Promise<void> {
   const preview = (text: string): Promise<RunResult> =>
     withDraft(text, (path) => pulumi(["preview", "--json", `--config-file=${path}`, ...flags]));
-  const [update, pending] = await Promise.all([
-    preview(planned),
-    baseline === undefined ? undefined : preview(baseline),
-  ]);
+  const ofBaseline = baseline === undefined ? undefined : preview(baseline);
+  // A request to restore cannot fail a preview, and each preview prolongs the outage.
+  const onlyRestores = baseline !== undefined && withoutRestore(planned) === withoutRestore(baseline);
+  const ofPlanned = onlyRestores && (await ofBaseline)?.code === 0 ? ofBaseline! : preview(planned);
+  const [update, pending] = await Promise.all([ofPlanned, ofBaseline]);
   if (update.code !== 0)
     throw new UserError("the preview failed", {
       why: errorsIn(update.stdout) || update.stderr.trim(),
@@ -47,6 +48,8 @@ export async function checkPreviews(
       "deploy or revert them first (`genestack plan` explains them), or pass --allow-changes; nothing was changed",
   });
 }
+
+const withoutRestore = (file: string): string => withSetting(file, restoreSetting, undefined);
 
 /** Its update changes no object. One is pending after a command that forced patches (apply.ts). */
 const isProvider = (urn: string): boolean => urn.includes("::pulumi:providers:");

@@ -1,6 +1,7 @@
 import { createInterface } from "node:readline";
 import { Writable } from "node:stream";
 import { Interrupted, UsageError } from "../command";
+import type { Target } from "./target";
 
 export function requireTerminal(remedy: string): void {
   if (!process.stdin.isTTY) throw new UsageError("cannot prompt because stdin is not a terminal", { remedy });
@@ -11,6 +12,13 @@ export async function confirm(question: string, signal?: AbortSignal): Promise<b
   const answer = await ask(`${question} Type "yes" to continue: `, signal);
   return answer.trim().toLowerCase() === "yes";
 }
+
+/** Asks before a command changes a cloud. `verb` starts the prompt: "Restore". */
+export const confirmChange = (
+  verb: string,
+  { stack, context }: Target,
+  signal?: AbortSignal,
+): Promise<boolean> => confirm(`${verb} stack "${stack}" on cluster "${context}"?`, signal);
 
 /** Reads a line from the terminal. Ctrl-C, Ctrl-D and the signal reject with Interrupted. */
 export function ask(question: string, signal?: AbortSignal, { hidden = false } = {}): Promise<string> {

@@ -3,6 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isMap, parseDocument, parse as parseYaml } from "yaml";
 
+export const restoreSetting = "genestack:restore";
+
 /** The settings of the stack file at a path. */
 export const readConfig = (path: string): Record<string, unknown> =>
   parseYaml(readFileSync(path, "utf8"))?.config ?? {};
@@ -15,12 +17,6 @@ export function withSetting(text: string, key: string, value: unknown): string {
   if (value === undefined) document.deleteIn(["config", key]);
   else document.setIn(["config", key], document.createNode(value));
   return document.toString({ lineWidth: 0 });
-}
-
-/** A stack file that requests a restore now. */
-export function withRestore(text: string, point: string, services?: string[]): string {
-  const at = new Date().toISOString().replace(/[-:]|\.\d+/g, "");
-  return withSetting(text, "genestack:restore", { point, at, services });
 }
 
 /** Calls `use` with the path of a temporary stack file. */

@@ -1,3 +1,4 @@
+import type { KubeObject } from "../../components/chart/object";
 import { cloudType, type Deployed, deployedIn, type StoredResource } from "../../components/cluster/deployed";
 import { isOtherCluster, otherClusterError, readIdentity } from "../../components/cluster/identity";
 import { type Kubectl, kubectlWith } from "../../components/cluster/kubectl";
@@ -27,6 +28,8 @@ export interface Target {
 interface State {
   /** Undefined where the stack has no cloud. */
   cloud?: Deployed;
+  /** The Kubernetes objects, as the last update of each saw them. */
+  objects: KubeObject[];
   secretsProvider?: string;
   /** Pulumi was killed during an update. File and bucket backends leave such an update out of the history. */
   hasPendingOperations: boolean;
@@ -38,8 +41,9 @@ export async function findTarget(stack: string): Promise<Target> {
   const kubectl = kubectlWith([], 30);
   const live = await readIdentity(kubectl);
   const context = (await kubectl("config", "current-context").catch(() => live.cluster)).trim();
-  const state = await readState(stack);
-  const history = state ? await readRecords(stack, stackFolder()) : [];
+  const deployment = await readDeployment(stack);
+  const history = deployment ? await readRecords(stack, stackFolder()) : [];
+  const state = deployment && stateOf(deployment, history);
   const target = { stack, file, cluster: live.cluster, context, state, history };
   const cloud = state?.cloud;
   if (!cloud) {
@@ -72,12 +76,14 @@ const unmanagedCloudError = ({ stack, context, state }: Omit<Target, "moves">): 
 
 /** The part of `pulumi stack export` that is readable without the passphrase. */
 interface Deployment {
+  manifest?: { time: string };
   resources?: (StoredResource & { urn: string })[];
   secrets_providers?: { type: string };
   pending_operations?: unknown[];
 }
 
-async function readState(stack: string): Promise<State | undefined> {
+/** Undefined where the stack does not exist. */
+async function readDeployment(stack: string): Promise<Deployment | undefined> {
   const args = ["stack", "export", "--stack", stack, "--non-interactive"];
   const { code, stdout, stderr } = await attempt("pulumi", args, { cwd: stackFolder() });
   if (code !== 0) {
@@ -87,13 +93,24 @@ async function readState(stack: string): Promise<State | undefined> {
       remedy: "check the backend with `pulumi whoami --verbose`",
     });
   }
-  const { deployment } = JSON.parse(stdout) as { deployment: Deployment | null };
-  const resources = deployment?.resources ?? [];
+  return (JSON.parse(stdout) as { deployment: Deployment | null }).deployment ?? {};
+}
+
+function stateOf(deployment: Deployment, history: PulumiUpdate[]): State {
+  const resources = deployment.resources ?? [];
   const name = resources.find(({ type }) => type === cloudType)?.urn.split("::")[3];
   const byUrn = Object.fromEntries(resources.map((resource) => [resource.urn, resource]));
   return {
     cloud: name === undefined ? undefined : deployedIn(byUrn, name),
-    secretsProvider: deployment?.secrets_providers?.type,
-    hasPendingOperations: (deployment?.pending_operations ?? []).length > 0,
+    objects: resources.flatMap(({ outputs }) => (outputs?.metadata ? [outputs as KubeObject] : [])),
+    secretsProvider: deployment.secrets_providers?.type,
+    hasPendingOperations: (deployment.pending_operations ?? []).length > 0 && !isSettled(deployment, history),
   };
+}
+
+/** Whether a successful operation wrote the state last. Pending creates outlive it, until an interactive refresh clears them. */
+function isSettled({ manifest }: Deployment, [last]: PulumiUpdate[]): boolean {
+  if (!manifest || last?.result !== "succeeded" || !last.endTime) return false;
+  // The history has whole seconds.
+  return Date.parse(manifest.time) < Date.parse(last.endTime) + 1000;
 }

@@ -6,7 +6,7 @@ import type { MonitoringArgs } from "./monitoring";
 import { metadataOf } from "./objects";
 
 const requests = "sum by (service) (rate(envoy_cluster_upstream_rq[$window]))";
-const backups = '{cronjob=~"backup-.*"}';
+const backups = '{cronjob=~"backup-(points|drill)"}';
 
 /** Dashboard -> title of a graph -> PromQL. `$window` grows with the time that is shown. */
 export const dashboards: Record<string, Record<string, string>> = {

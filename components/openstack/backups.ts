@@ -3,8 +3,9 @@ import { HelmChart, type Patch } from "../chart";
 import type { Cache, Database } from "../infrastructure";
 import { ownChart } from "../infrastructure/charts";
 import { labelsOf } from "../infrastructure/labels";
+import { jobsRestoreOf, type Restore, restoreOf } from "./backups/restore";
 import { type BackupTarget, encryptionKeyOf } from "./backups/target";
-import { backupValues, type Restore, restoreName } from "./backups/values";
+import { backupValues } from "./backups/values";
 import { filledSecret } from "./filled-secret";
 import { withProgramFolders } from "./program-folders";
 
@@ -83,7 +84,11 @@ export class Backups extends pulumi.ComponentResource {
 
   /** Another one with each restore of its databases, with which a service starts again; undefined before the first. */
   restoreOf(service: string): string | undefined {
-    if (!this.restore || this.restore.services?.includes(service) === false) return undefined;
-    return restoreName(this.restore);
+    return restoreOf(this.restore, service);
+  }
+
+  /** Changes with each restore that undoes what the Jobs of a service wrote to the database of `owner`. */
+  jobsRestoreOf(service: string, owner = service): string | undefined {
+    return jobsRestoreOf(this.restore, service, owner);
   }
 }

@@ -32,6 +32,8 @@ export function barbican({ publicUrl }: Pick<BarbicanArgs, "publicUrl">) {
       api: wsgi(`config:${environment}/etc/barbican/barbican-api-paste.ini`, {
         port: 9311,
         health: "/healthcheck",
+        // It reads the key once, and a restore may change that.
+        stateless: false,
         // oslo.config reads the files of this folder after /etc/barbican/barbican.conf.
         volumes: { kek: { path: "/etc/barbican.conf.d", secret: kek.secret } },
       }),

@@ -224,6 +224,8 @@ export interface Workload
   consumer?: true;
   /** Its process exits if its first database connection is refused, so the pod waits for the database. Default: it retries. */
   awaitsDatabase?: true;
+  /** It keeps running through a restore, because it neither registers in the database nor caches its rows. Default: false. */
+  stateless?: boolean;
 }
 
 export interface Claim {
@@ -246,6 +248,7 @@ export function wsgi(
   more: string[] = [],
 ): Workload {
   return {
+    stateless: true,
     ...options,
     requests: (workers) => workers * threads,
     command: (workers, port = options.port) => [

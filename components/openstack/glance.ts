@@ -100,6 +100,7 @@ export function glance({
         // Most of them are uploads and downloads, which need the database at their beginning and end only.
         requests: (workers) => 64 * workers,
         health: "/healthcheck",
+        stateless: true,
         // Time to finish the upload of a large image: told to stop, it would end at once.
         gracePeriod: 300,
         leave: noClients(port),

@@ -243,6 +243,7 @@ function novncproxy(): Workload {
     port: novnc.port,
     health: `/${novnc.page}`,
     databases: ["nova"],
+    stateless: true,
     dependsOn: ["StatefulSet/conductor"],
   };
 }

@@ -122,6 +122,7 @@ export function workloadValues(
     ...{ minReadySeconds, datagrams, clients, ownAddresses, public: workload.public },
     ...{ proxy, alive, peerPort: workload.peerPort },
     ...{ beside, sidecars },
+    ...(workload.stateless || workload.accounts === false ? {} : { stateful: true, restore: around.restore }),
     nodePort: exposure?.nodePort,
     route: gateway && {
       ...{ host: new URL(exposure!.publicUrl).hostname, gateway },

@@ -208,10 +208,12 @@ export class OpenStackService extends pulumi.ComponentResource {
       queue,
       ready: [...(database?.ready ?? []), ...(queue?.ready ?? []), ...(identity ? [identity.secret] : [])],
       versions: {
-        ...(database ? { [database.secretName]: versionOf(database, args.backups?.restoreOf(name)) } : {}),
+        ...(database
+          ? { [database.secretName]: versionOf(database, args.backups?.jobsRestoreOf(name)) }
+          : {}),
         ...(queue ? { [queue.secretName]: queue.version } : {}),
         ...(identity
-          ? { [`${name}-keystone`]: versionOf(identity, args.backups?.restoreOf("keystone")) }
+          ? { [`${name}-keystone`]: versionOf(identity, args.backups?.jobsRestoreOf(name, "keystone")) }
           : {}),
       },
     };
@@ -285,6 +287,7 @@ function surroundings(
     config: args.config ?? {},
     unchecked: args.unchecked,
     policies: args.policies,
+    restore: args.backups?.restoreOf(description.name),
     database,
     queue,
     cache: args.cache,

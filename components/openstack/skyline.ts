@@ -102,6 +102,7 @@ export function skyline({
         port: files.port,
         health: "/healthcheck",
         databases: [],
+        stateless: true,
         files: ["nginx.conf"],
         dependsOn: ["Service/api"],
       },
@@ -125,6 +126,7 @@ export function skyline({
         health: "/docs",
         // Its connection pool opens at startup and does not retry.
         awaitsDatabase: true,
+        stateless: true,
         ...programs,
       },
     },

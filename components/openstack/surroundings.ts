@@ -35,6 +35,8 @@ export interface Surroundings {
   unchecked?: Configuration;
   /** Who may do what, over the service's own rules. */
   policies?: Policies;
+  /** Name of the last restore of its databases. */
+  restore?: string;
   /** Nothing for a service without databases. */
   database?: Account;
   /** `notifications`: the vhost that takes them, where one does. */

@@ -216,6 +216,8 @@ const workload = pod.extend({
     .regex(/^[1-9][0-9]*%?$/)
     .optional()
     .describe("Of a DaemonSet: how many of its nodes may be updated at the same time; default 10%."),
+  stateful: z.literal(true).optional().describe("Whether its pods must restart after a restore."),
+  restore: z.string().optional().describe("Name of the last restore; a new one replaces stateful pods."),
   minReadySeconds: z
     .int()
     .min(1)
@@ -275,7 +277,12 @@ export const values = z.strictObject({
   priorityClassName: z.string().optional(),
   workloads: z.record(name, workload),
   jobs: z.record(name, pod).optional(),
-  cronJobs: z.record(name, pod.extend({ schedule: z.string().describe("Cron, UTC.") })).optional(),
+  cronJobs: z
+    .record(
+      name,
+      pod.extend({ schedule: z.string().describe("Cron, UTC."), suspend: z.literal(true).optional() }),
+    )
+    .optional(),
   claims: z
     .record(
       name,

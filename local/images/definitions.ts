@@ -221,6 +221,8 @@ const openstack = (release: string): DebianImage =>
       ...["openvswitch-common", "haproxy", "iproute2", "iptables", "procps"],
       ...["qemu-utils", "genisoimage", "cryptsetup-bin", "python3-libvirt", "python3-ldappool"],
       ...["dosfstools", "isolinux", "mtools", "syslinux-common", "ipmitool", "ipxe", "tftpd-hpa"],
+      // Encrypts backups.
+      "gpg",
     ],
     files: async () => ({ [await buildHelm()]: "/usr/local/bin" }),
     python: release,

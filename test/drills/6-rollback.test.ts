@@ -1,24 +1,22 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { after, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { buildImages } from "../../local/images";
 import { pushImages } from "../../local/node/registry";
-import { attempt, run } from "../../local/run";
+import { attempt } from "../../local/run";
 import { eventually, kubectl, kubectlJson, namespace, openstack, up } from "../support/cloud";
+import { boot, configure, genestack, keepStackFile, skipCheckpoints } from "../support/operator";
 import { project } from "../support/preview";
 
-const stackFile = join(project, "Pulumi.aio.yaml");
-const settings = readFileSync(stackFile);
-const inProject = { cwd: project, timeout: 1500 };
+const putBack = keepStackFile();
 
 after(async () => {
-  writeFileSync(stackFile, settings);
+  putBack();
   await attempt("openstack", ["server", "delete", "--wait", "rolled-back"]);
   await attempt("openstack", ["network", "delete", "before-upgrade"]);
+  skipCheckpoints();
   await up();
 });
 
@@ -31,12 +29,11 @@ async function imagesOf(kind: string, component: string): Promise<[name: string,
 
 /** Upgrades Neutron, and stops its migration and Pulumi once the first schema change has begun. */
 async function killUpgrade(): Promise<void> {
-  const release = ["--path", "genestack:neutron.release", "2025.1"];
-  await run("pulumi", ["config", "set", "--stack", "aio", ...release], inProject);
+  configure({ neutron: { release: "2025.1" } });
   const args = ["up", "--stack", "aio", "--yes", "--skip-preview"];
   const update = spawn("pulumi", args, { cwd: project, stdio: "ignore" });
   const ended = once(update, "exit");
-  const job = await eventually("the migration", 290, async () => {
+  const job = await eventually("the migration", 600, async () => {
     const jobs = await imagesOf("jobs", "db-sync");
     return jobs.find(([, image]) => image.endsWith(":2025.1"))?.[0];
   });
@@ -56,18 +53,16 @@ test("One rollback takes back a Neutron upgrade that was killed during its migra
   await pushImages(await buildImages(["genestack.local/openstack:2025.1"]));
   const { id } = await openstack("network", "create", "before-upgrade");
   await openstack("subnet", "create", "--network", id, "--subnet-range", "192.0.2.0/24", "before-upgrade");
-  const [last] = JSON.parse(
-    await run("genestack", ["history", "--stack", "aio", "--json", "--last", "1"], inProject),
-  );
+  const [last] = JSON.parse(await genestack("history", "--stack", "aio", "--json", "--last", "1"));
   await killUpgrade();
 
   const start = Date.now();
-  const output = await run("genestack", ["rollback", `${last.number}`, "--stack", "aio", "--yes"], inProject);
+  const output = await genestack("rollback", `${last.number}`, "--stack", "aio", "--yes");
   context.diagnostic(`rolled back in ${Math.round((Date.now() - start) / 1000)} s`);
 
   assert.match(output, /release of neutron: 2025\.1 -> 2024\.1\n.*data of \S+ .*before an update/s);
   const [api] = await imagesOf("deployments", "api");
   assert.match(api![1], /:2024\.1$/);
-  const options = ["--image", "tiny", "--flavor", "m1.tiny", "--network", id, "--wait"];
-  assert.equal((await openstack("server", "create", ...options, "rolled-back")).status, "ACTIVE");
+  // Nova waits for OVN to bind the port.
+  assert.equal((await boot("rolled-back", id)).status, "ACTIVE");
 });

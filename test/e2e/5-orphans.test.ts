@@ -1,27 +1,18 @@
 import assert from "node:assert/strict";
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { after, test } from "node:test";
-import { attempt, run } from "../../local/run";
-import { createImage, eventually, kubectl, namespace, openstack, up } from "../support/cloud";
-import { project } from "../support/preview";
+import { attempt } from "../../local/run";
+import { createImage, eventually, kubectl, namespace, openstack } from "../support/cloud";
+import { boot, genestack, keepStackFile, takeBackup } from "../support/operator";
 
-/* A restore writes genestack:restore into the stack file, which is put back at the end. */
-
-const stackFile = join(project, "Pulumi.aio.yaml");
-const settings = readFileSync(stackFile);
+const putBack = keepStackFile();
 
 after(async () => {
-  writeFileSync(stackFile, settings);
+  putBack();
   await attempt("openstack", ["server", "delete", "--wait", "after-restore"], { timeout: 300 });
-  await up();
 });
 
-const genestack = (...args: string[]) => run("genestack", args, { cwd: project, timeout: 1500 });
-
-async function boot(name: string): Promise<string> {
-  const options = ["--image", "tiny", "--flavor", "m1.tiny", "--network", "external", "--wait"];
-  const { id, status } = await openstack("server", "create", ...options, name);
+async function bootActive(name: string): Promise<string> {
+  const { id, status } = await boot(name);
   assert.equal(status, "ACTIVE");
   return id;
 }
@@ -40,11 +31,9 @@ async function storedData(): Promise<string> {
 }
 
 test("After a restore the next instance boots, and the orphans are listed and removed", async () => {
-  const output = await genestack("backup");
-  const [backup] = /\d{8}T\d{6}Z/.exec(output) ?? [];
-  assert.ok(backup, output);
+  const backup = await takeBackup();
   const orphans: Record<string, string> = {
-    instance: await boot("orphan"),
+    instance: await bootActive("orphan"),
     volume: (await openstack("volume", "create", "--size", "1", "orphan")).id,
     image: (await createImage("orphan", __filename)).id,
   };
@@ -53,7 +42,7 @@ test("After a restore the next instance boots, and the orphans are listed and re
   });
 
   const restored = await genestack("restore", backup, "--stack", "aio", "--yes");
-  const next = await boot("after-restore");
+  const next = await bootActive("after-restore");
 
   const listed = await genestack("orphans");
   const before = await storedData();

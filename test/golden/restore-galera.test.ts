@@ -3,20 +3,22 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFil
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, before, describe, test } from "node:test";
+import { buildImages } from "../../local/images";
+import { project } from "../../local/paths";
 import { run } from "../../local/run";
-import { builtFile } from "../fixtures/backups/built";
-import { programs } from "../unit/openstack/programs/python";
+import { releasedBackup } from "../fixtures/backups/released";
+import { programs, python } from "../unit/openstack/programs/python";
 
-const image = builtFile("image-mariadb-11.8", "image.tar");
-const skip =
-  (!image || process.getuid!() !== 0) && "needs root and the MariaDB image, which `make up` builds";
+const skip = process.getuid!() !== 0 && "needs root";
 
 let folder: string;
 let observed: Record<string, string>;
 
 /** The image has one layer, which is its largest blob. */
 async function unpackImage(): Promise<string> {
-  await run("tar", ["--extract", "--file", image!], { cwd: folder });
+  await run("sh", [join(project, "local/prerequisites.sh"), "images"]);
+  const [, image] = await buildImages(["genestack.local/mariadb:11.8"]);
+  await run("tar", ["--extract", "--file", image!.archive], { cwd: folder });
   const blobs = readdirSync(join(folder, "blobs/sha256")).map((name) => join(folder, "blobs/sha256", name));
   const [layer] = blobs.sort((a, b) => statSync(b).size - statSync(a).size);
   const root = join(folder, "root");
@@ -25,13 +27,29 @@ async function unpackImage(): Promise<string> {
   return root;
 }
 
-describe("On a Galera node", { skip }, () => {
+/** Downloads and decrypts the backup of 96358fd, as the restore Job does. */
+async function fetchReleasedBackup(work: string): Promise<void> {
+  const configuration = { cloud: "cloud.example.org", releases: {}, target: { path: releasedBackup.folder } };
+  mkdirSync(work);
+  writeFileSync(join(work, "backup.json"), JSON.stringify(configuration));
+  const script = `import backup_store, restore_points
+backup_store.CONFIGURATION = "${work}/backup.json"
+restore_points.main("fetch", "latest", "${work}")`;
+  const { code, stderr } = await python(["-c", script], {
+    PYTHONPATH: programs,
+    BACKUP_KEY: releasedBackup.key,
+  });
+  assert.equal(code, 0, stderr);
+}
+
+describe("On three Galera nodes", { skip }, () => {
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), "genestack-galera-"));
     const root = await unpackImage();
     writeFileSync(join(root, "etc/hosts"), "127.0.0.1 localhost\n");
     cpSync(programs, join(root, "programs"), { recursive: true });
     cpSync(resolve(__dirname, "../fixtures/backups/galera.sh"), join(root, "galera.sh"));
+    await fetchReleasedBackup(join(root, "released"));
     const namespaces = ["--net", "--pid", "--fork", "--kill-child", `--mount-proc=${root}/proc`];
     const start =
       'ip link set lo up && exec chroot --userspec=mysql "$0" env -i PATH=/usr/sbin:/usr/bin bash /galera.sh';
@@ -40,9 +58,24 @@ describe("On a Galera node", { skip }, () => {
   });
   after(() => rmSync(folder, { recursive: true }));
 
-  test("a table of three times wsrep_max_ws_size is restored, also from an older dump", () => {
-    assert.equal(observed.largeRows, "1200");
+  test("a table of three times wsrep_max_ws_size is backed up and restored, also from an older dump", () => {
+    assert.equal(observed.nodes, "3");
+    assert.ok(Number(observed.largeBytes) >= 3 * Number(observed.limit));
+    assert.match(observed.oneTransaction!, /^ERROR/);
+    const onEachNode = Array(3).fill(observed.checksum).join(" ");
+    assert.deepEqual([observed.restored, observed.restoredOlder], [onEachNode, onEachNode]);
     assert.equal(observed.dumpTransactions, "0");
+  });
+
+  test("a backup of 96358fd is restored with its log", () => {
+    assert.equal(observed.released, "dumped,logged");
+  });
+
+  test("the version of a schema survives a restore, and changes with a revision or a single column", () => {
+    const [saved, restored, ...changed] = observed.versions!.split(" ");
+    assert.match(saved!, /^\d+$/);
+    assert.equal(restored, saved);
+    assert.equal(new Set([saved, ...changed]).size, 3);
   });
 
   test("a restore reuses no id, and leaves a margin where the table was lost", () => {
@@ -55,7 +88,7 @@ describe("On a Galera node", { skip }, () => {
   });
 
   test("the restore test fails where a real restore would", () => {
-    assert.equal(observed.restoreTest, "2 databases with 6 tables: loaded and checked");
+    assert.equal(observed.restoreTest, "2 databases with 7 tables: loaded and checked");
     assert.match(observed.unrestorable!, /Incorrect database name/);
   });
 });

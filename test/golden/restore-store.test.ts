@@ -1,18 +1,18 @@
 import assert from "node:assert/strict";
-import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { run, type RunResult } from "../../local/run";
-import { builtFile } from "../fixtures/backups/built";
-import { programs, python } from "../unit/openstack/programs/python";
+import { installPackages } from "../../local/images/uv";
+import { requirements } from "../../local/paths";
+import { attempt, run, type RunResult } from "../../local/run";
+import { objectStore } from "../../local/tools";
+import { buildGo } from "../../local/tools/go";
+import { programs } from "../unit/openstack/programs/python";
 
-const program = builtFile("object-store", "object-store");
-const hasBoto = spawnSync("python3", ["-c", "import boto3"]).status === 0;
-const skip = (!program || !hasBoto) && "needs boto3 and the object store, which `make up` builds";
 const region = "eu-central-1";
 
 let folder: string;
@@ -43,6 +43,7 @@ function save(bucket: string, days: number, options: Options = {}): Promise<RunR
   writeFileSync(join(work, "backup.json"), JSON.stringify(configuration));
   writeFileSync(join(work, "databases.sql.zst"), "dump");
   writeFileSync(join(work, "databases.tsv"), "keystone\t1\n");
+  writeFileSync(join(work, "schemas.tsv"), "");
   const taken = new Date(Date.UTC(2020, 0, 20 - days));
   utimesSync(join(work, "databases.tsv"), taken, taken);
   const script = `import boto3, botocore.exceptions, backup_store, restore_points
@@ -51,10 +52,11 @@ boto3.setup_default_session()
 for operation in ["DeleteObjects", "${options.denied}"]: boto3.DEFAULT_SESSION.events.register(f"before-call.s3.{operation}", deny)
 backup_store.CONFIGURATION = "${work}/backup.json"
 restore_points.main("save", "${work}", "test")`;
-  return python(["-c", script], {
+  const env = {
     PYTHONPATH: programs,
+    PYTHONDONTWRITEBYTECODE: "1",
     no_proxy: "127.0.0.1",
-    BACKUP_KEY: "key",
+    BACKUP_KEY: "k".repeat(32),
     KEEP_POINTS: "1",
     KEEP_DAYS: "0",
     AWS_ACCESS_KEY_ID: "access",
@@ -62,16 +64,18 @@ restore_points.main("save", "${work}", "test")`;
     AWS_DEFAULT_REGION: region,
     AWS_REQUEST_CHECKSUM_CALCULATION: "when_required",
     AWS_MAX_ATTEMPTS: "1",
-  });
+  };
+  return attempt(join(folder, "venv/bin/python"), ["-c", script], { env });
 }
 
 const stored = (bucket: string): string[] =>
   readdirSync(join(folder, "data", bucket, "restore-points")).sort();
 
-describe("In an S3 store with a private CA and a region", { skip }, () => {
+describe("In an S3 store with a private CA and a region", () => {
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), "genestack-store-"));
     for (const name of ["data", "metadata"]) mkdirSync(join(folder, name));
+    await installPackages(join(folder, "venv"), ["--constraints", join(requirements, "2024.1.txt"), "boto3"]);
     const subject = ["-subj", "/CN=store", "-addext", "subjectAltName=IP:127.0.0.1"];
     const files = ["-keyout", "tls.key", "-out", "ca.crt"];
     await run("openssl", ["req", "-x509", "-newkey", "rsa:2048", "-nodes", ...files, ...subject], {
@@ -85,10 +89,14 @@ describe("In an S3 store with a private CA and a region", { skip }, () => {
       `--cert=${folder}/ca.crt`,
       `--key=${folder}/tls.key`,
     ];
-    store = spawn(program!, [...server, "posix", `--sidecar=${folder}/metadata`, `${folder}/data`], {
-      env: { ROOT_ACCESS_KEY_ID: "access", ROOT_SECRET_ACCESS_KEY: "secret" },
-      stdio: "ignore",
-    });
+    store = spawn(
+      await buildGo(objectStore),
+      [...server, "posix", `--sidecar=${folder}/metadata`, `${folder}/data`],
+      {
+        env: { ROOT_ACCESS_KEY_ID: "access", ROOT_SECRET_ACCESS_KEY: "secret" },
+        stdio: "ignore",
+      },
+    );
   });
   after(async () => {
     store.kill();

@@ -11,10 +11,7 @@ import { imagesOf } from "../../settings/images";
 import type { Settings } from "../../settings/schema";
 import { make } from "./cloud";
 
-/**
- * Starts a cluster in place of the one that was there: it has a registry with the images that a cloud of these settings
- * needs, its names lead there, and it knows nothing else of the project.
- */
+/** Destroys the local cluster and its Pulumi state, and starts an empty one. */
 export async function startBareCluster(
   settings: Settings,
   nodes: number,
@@ -22,6 +19,15 @@ export async function startBareCluster(
 ): Promise<void> {
   const { code, stderr } = await make("destroy");
   assert.equal(code, 0, stderr);
+  await startEmptyCluster(settings, nodes, options);
+}
+
+/** Starts a cluster that has only a registry with the images for these settings, and DNS records for their hostnames. */
+export async function startEmptyCluster(
+  settings: Settings,
+  nodes: number,
+  options?: ClusterOptions,
+): Promise<void> {
   await prepareTools("local", nodesOf(nodes));
   await startCluster(await buildImages(imagesOf(settings)), nodesOf(nodes), options);
   await leadNames(settings.gateway ? hostsOf(settings) : []);

@@ -11,6 +11,9 @@ metadata:
     config.kubernetes.io/depends-on: {{ include "service.dependsOn" $context }}
 spec:
   schedule: {{ $job.schedule | quote }}
+  {{- if $job.suspend }}
+  suspend: true
+  {{- end }}
   timeZone: Etc/UTC
   concurrencyPolicy: Forbid
   startingDeadlineSeconds: 3600

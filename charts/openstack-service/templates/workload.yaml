@@ -10,6 +10,9 @@ metadata:
   name: {{ $.Values.service }}-{{ $name }}
   namespace: {{ $.Release.Namespace }}
   labels: {{- include "service.labels" $context | nindent 4 }}
+    {{- if $workload.stateful }}
+    genestack.io/stateful: "true"
+    {{- end }}
   annotations:
     config.kubernetes.io/depends-on: {{ include "service.dependsOn" $context }}
     {{- if eq ($workload.strategy | default "") "OnDelete" }}
@@ -41,6 +44,10 @@ spec:
   template:
     metadata:
       labels: {{- include "service.labels" $context | nindent 8 }}
+      {{- with $workload.restore }}
+      annotations:
+        genestack.io/restore: {{ quote . }}
+      {{- end }}
     spec:
       terminationGracePeriodSeconds: {{ $workload.gracePeriod | default 60 }}
       {{- include "service.nodes" $context | trim | nindent 6 }}

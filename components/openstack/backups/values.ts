@@ -9,20 +9,8 @@ import {
   type VolumeValues,
   type WorkloadValues,
 } from "../values";
+import { placeholder, type Restore, restoreName } from "./restore";
 import { encryptionKeyOf, hasLog, targetAccess, targetConfiguration } from "./target";
-
-export interface Restore {
-  /** Name of a restore point, or `latest`. */
-  point: string;
-  /** When it was asked for: the same restore is not done twice. */
-  at?: string;
-  /** Whose databases return, each named as its service. Default: all. */
-  services?: string[];
-}
-
-/** What distinguishes a restore from others. */
-export const restoreName = ({ point, at }: Restore): string =>
-  at === undefined ? point : `${point} at ${at}`;
 
 /** How the server of databases is reached. */
 export interface DatabaseAccess {
@@ -55,6 +43,13 @@ export function backupValues(args: BackupsArgs, database: DatabaseAccess): Servi
     points: { ...savePod(args, database, "save", ["on schedule"], keepVariables), schedule },
     // On Sundays.
     drill: { ...drillPod(args), schedule: "40 4 * * 0" },
+    // A template for `genestack restore`. If it ever ran by itself, it would find no such backup.
+    "direct-restore": {
+      ...restoreJob(args, database, placeholder),
+      dependsOn: [],
+      schedule: "@yearly",
+      suspend: true,
+    },
   };
   const workloads: Record<string, WorkloadValues> = hasLog(target) ? { log: logPod(args, database) } : {};
   const pods = [...Object.values(workloads), ...Object.values(jobs), ...Object.values(cronJobs)];
@@ -106,7 +101,7 @@ function savePod(
 ): PodValues {
   const script = "dump-databases.sh";
   return {
-    ...pod(args, database.reader, [script, "count-rows.sh"], env),
+    ...pod(args, database.reader, [script, "schema-versions.sh", "count-rows.sh"], env),
     init: { dump: { image: args.images.mariadb, command: readerCommand(script, database) } },
     command: pythonCommand("restore_points.py", action, work.path, ...words),
     rules: secretRules(args, "get"),
@@ -128,7 +123,7 @@ const readerCommand = (script: string, { host }: DatabaseAccess): string[] => [
 /** Saves what changes, as it changes. */
 function logPod(args: BackupsArgs, database: DatabaseAccess): WorkloadValues {
   const script = "follow-databases.sh";
-  const { env, volumes } = pod(args, database.reader, [script, "dump-databases.sh"]);
+  const { env, volumes } = pod(args, database.reader, [script, "dump-databases.sh", "schema-versions.sh"]);
   const isPassword = ({ name }: EnvValues) => name === "MYSQL_PWD";
   return {
     image: args.images.mariadb,
@@ -174,6 +169,7 @@ const restoreScripts = [
   "scratch-server.sh",
   "replay-log.sh",
   "dump-databases.sh",
+  "schema-versions.sh",
 ];
 
 function restoreJob(args: BackupsArgs, database: DatabaseAccess, restore: Restore): PodValues {

@@ -1,20 +1,75 @@
-"""Encrypts and authenticates the files of a backup with BACKUP_KEY."""
+"""Encrypts the files of a backup with GnuPG, and authenticates its manifest and log. All keys derive from BACKUP_KEY.
 
+GnuPG rather than age, because the published OpenStack images have it. Format 1 used OpenSSL, and BACKUP_KEY itself for both.
+"""
+
+import functools
 import hashlib
 import hmac
 import os
 import pathlib
+import shutil
 import subprocess
+import sys
+import tempfile
 from typing import BinaryIO
 
 from backup_store import CHUNK
 
+# How files of `openssl enc` begin.
+OPENSSL_MAGIC = b"Salted__"
+NO_GPG = "the image of the backup pods has no gpg\n  remedy: rebuild it with `genestack images push`, or add gpg to it"
 
-def openssl(source: pathlib.Path, result: pathlib.Path, *options: str) -> None:
-    """Encrypts or decrypts a file, and deletes the source."""
-    command = ["openssl", "enc", *options, "-aes-256-ctr", "-pbkdf2", "-pass", "env:BACKUP_KEY"]
-    subprocess.run([*command, "-in", source, "-out", result], check=True)
+
+@functools.cache
+def derived_key(purpose: str) -> bytes:
+    """scrypt makes each guess at a weak key expensive."""
+    return hashlib.scrypt(os.environb[b"BACKUP_KEY"], salt=f"genestack {purpose}".encode(), n=2**14, r=8, p=1, dklen=32)
+
+
+def warnings() -> list[str]:
+    """What weakens new backups. Refusing them would be worse: every update waits for one."""
+    short = "the encryption key has fewer than 32 characters\n  remedy: replace it, and keep the old one for older backups"
+    return [
+        *([short] if len(os.environb[b"BACKUP_KEY"]) < 32 else []),
+        *([] if shutil.which("gpg") else [f"encrypting with OpenSSL, because {NO_GPG}"]),
+    ]
+
+
+def encrypt(source: pathlib.Path, result: pathlib.Path) -> None:
+    """Deletes the source."""
+    if shutil.which("gpg"):
+        # The passphrase is stretched already, and a day's log has thousands of parts. The dump is compressed already.
+        gpg(source, result, "--symmetric", "--cipher-algo=AES256", "--s2k-count=65536", "--compress-algo=none")
+    else:
+        openssl(source, result, "-e")
     source.unlink()
+
+
+def decrypt(source: pathlib.Path, result: pathlib.Path) -> None:
+    """Deletes the source, which the caller must have authenticated."""
+    with source.open("rb") as file:
+        is_openssl = file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
+    if is_openssl:
+        openssl(source, result, "-d")
+    elif shutil.which("gpg"):
+        gpg(source, result, "--decrypt")
+    else:
+        sys.exit(f"cannot decrypt the backup, because {NO_GPG}")
+    source.unlink()
+
+
+def gpg(source: pathlib.Path, result: pathlib.Path, *options: str) -> None:
+    with tempfile.TemporaryDirectory() as home:
+        stateless = [f"--homedir={home}", "--no-keyring", "--no-autostart", "--no-symkey-cache", "--no-random-seed-file"]
+        command = ["gpg", "--batch", "--yes", "--quiet", *stateless, "--pinentry-mode=loopback", "--passphrase-fd=0"]
+        passphrase = derived_key("encryption").hex().encode()
+        subprocess.run([*command, "--output", result, *options, source], input=passphrase, check=True)
+
+
+def openssl(source: pathlib.Path, result: pathlib.Path, direction: str) -> None:
+    command = ["openssl", "enc", direction, "-aes-256-ctr", "-pbkdf2", "-pass", "env:BACKUP_KEY"]
+    subprocess.run([*command, "-in", source, "-out", result], check=True)
 
 
 def digest(source: BinaryIO) -> str:
@@ -29,9 +84,10 @@ def file_digest(path: pathlib.Path) -> str:
         return digest(file)
 
 
-def seal(text: str) -> str:
-    return hmac.new(os.environb[b"BACKUP_KEY"], text.encode(), "sha256").hexdigest()
+def seal(text: str, version: int = 2) -> str:
+    key = os.environb[b"BACKUP_KEY"] if version == 1 else derived_key("authentication")
+    return hmac.new(key, text.encode(), "sha256").hexdigest()
 
 
-def key_id() -> str:
-    return seal("key")[:12]
+def key_id(version: int = 2) -> str:
+    return seal("key", version)[:12]

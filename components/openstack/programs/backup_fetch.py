@@ -8,7 +8,7 @@ import sys
 import backup_keys
 import backup_log
 import backup_manifest
-from backup_crypto import file_digest, openssl
+from backup_crypto import decrypt, file_digest
 from backup_keys import Data
 from backup_manifest import Damaged, Unreadable
 from backup_store import backups, configuration, download
@@ -27,7 +27,7 @@ def fetch(asked: str, folder: str, *services: str) -> None:
         download(backups(), f"{point}/{name}", work / name)
         if file_digest(work / name) != expected:
             raise Damaged(point, name)
-        openssl(work / name, (work / name).with_suffix(""), "-d")
+        decrypt(work / name, (work / name).with_suffix(""))
     secrets = json.loads((work / "keys.json").read_text())
     if log:
         backup_log.fetch_parts(point, log, work)

@@ -17,13 +17,19 @@ KEK_LINE = re.compile(r"^kek\s*[=:]\s*(\S+)", re.MULTILINE)
 
 
 def read_secrets() -> dict[str, Data]:
-    return {name: data for name in configuration()["keys"] if (data := read_secret(name))}
+    return {name: data for name in configuration()["keys"] if (data := read_secret(name).get("data"))}
 
 
-def read_secret(name: str) -> Data:
+def origin() -> str | None:
+    """The UID of one of the Secrets. It differs between clusters that run the same cloud."""
+    uids = (read_secret(name).get("metadata", {}).get("uid") for name in configuration()["keys"])
+    return next(filter(None, uids), None)
+
+
+def read_secret(name: str) -> dict:
     """Empty if the Secret does not exist."""
     try:
-        return keys.call(name).get("data") or {}
+        return keys.call(name)
     except urllib.error.HTTPError as error:
         if error.code != 404:
             raise

@@ -9,14 +9,14 @@ import pathlib
 import shutil
 import time
 
-from backup_crypto import file_digest, openssl, seal
+from backup_crypto import decrypt, encrypt, file_digest, seal
 from backup_keys import Data
 from backup_manifest import TIME, Damaged
 from backup_store import download, logs
 
 
-def seal_of(name: str, encrypted: pathlib.Path) -> str:
-    return seal(f"{name} {file_digest(encrypted)}")[:32]
+def seal_of(name: str, encrypted: pathlib.Path, version: int = 2) -> str:
+    return seal(f"{name} {file_digest(encrypted)}", version)[:32]
 
 
 def upload(name: str, encrypted: pathlib.Path) -> None:
@@ -27,7 +27,7 @@ def upload(name: str, encrypted: pathlib.Path) -> None:
 def upload_parts(point: str, folder: pathlib.Path) -> None:
     """A part stays on disk encrypted until it is uploaded, so a retry writes the same object."""
     for part in sorted(folder.glob("[0-9]*.sql.zst")):
-        openssl(part, folder / part.name.replace(".sql.zst", ".enc"), "-e")
+        encrypt(part, folder / part.name.replace(".sql.zst", ".enc"))
     for encrypted in sorted(folder.glob("[0-9]*.enc")):
         upload(f"{point}/{encrypted.stem}", encrypted)
 
@@ -35,7 +35,7 @@ def upload_parts(point: str, folder: pathlib.Path) -> None:
 def upload_keys(point: str, secrets: dict[str, Data], work: pathlib.Path) -> None:
     plain, encrypted = work / "new-keys", work / "new-keys.enc"
     plain.write_text(json.dumps(secrets))
-    openssl(plain, encrypted, "-e")
+    encrypt(plain, encrypted)
     # Changes within one second must sort by time too.
     seconds, microseconds = divmod(time.time_ns() // 1000, 1_000_000)
     upload(f"keys-{point}/{time.strftime(TIME, time.gmtime(seconds))}-{microseconds:06}", encrypted)
@@ -53,9 +53,9 @@ def fetch_file(point: str, file: str, description: str, work: pathlib.Path) -> p
     encrypted, plain = work / "part.enc", work / "part"
     download(logs(), file, encrypted)
     name, _, written = file.rpartition("-")
-    if seal_of(name, encrypted) != written:
+    if all(seal_of(name, encrypted, version) != written for version in (2, 1)):
         raise Damaged(point, description)
-    openssl(encrypted, plain, "-d")
+    decrypt(encrypted, plain)
     return plain
 
 

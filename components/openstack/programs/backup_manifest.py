@@ -32,11 +32,15 @@ class OtherKey(Unreadable):
 
 
 def seal_of(manifest: dict) -> str:
-    return seal(json.dumps(manifest, sort_keys=True))
+    return seal(json.dumps(manifest, sort_keys=True), format_of(manifest))
+
+
+def format_of(manifest: dict) -> int:
+    return manifest.get("format", 1)
 
 
 def write(point: str, manifest: dict, work: pathlib.Path) -> None:
-    keyed = {**manifest, "key": key_id()}
+    keyed = {**manifest, "format": 2, "name": point, "key": key_id()}
     (work / MANIFEST).write_text(json.dumps({**keyed, "seal": seal_of(keyed)}))
     backups().write(f"{point}/{MANIFEST}", work / MANIFEST)
 
@@ -50,9 +54,10 @@ def read(point: str) -> dict:
         is_authentic = hmac.compare_digest(written, seal_of(manifest))
     except (ValueError, KeyError, TypeError, AttributeError):
         raise Damaged(point, MANIFEST) from None
-    if key != key_id():
+    if key != key_id(format_of(manifest)):
         raise OtherKey(point)
-    if not is_authentic:
+    # Under a later name, an old backup would pass for the latest. Format 1 does not record the name.
+    if not is_authentic or manifest.get("name", point) != point:
         raise Damaged(point, MANIFEST)
     return manifest
 

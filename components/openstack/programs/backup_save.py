@@ -3,19 +3,21 @@
 import contextlib
 import json
 import pathlib
+import sys
 import time
 
+import backup_crypto
 import backup_keys
 import backup_manifest
 import backup_releases
-from backup_crypto import digest, file_digest, openssl
+from backup_crypto import digest, file_digest
 from backup_store import backups, configuration
 
 
 def save(work: pathlib.Path, why: str) -> str | None:
     """Returns the name of the backup. Can be called again after a failure."""
     listing = work / "databases.tsv"
-    databases = dict(line.split("\t") for line in listing.read_text().splitlines())
+    databases = read_table(listing)
     if not databases:
         print("there are no databases yet, and nothing to save")
         return None
@@ -27,6 +29,8 @@ def save(work: pathlib.Path, why: str) -> str | None:
         "why": why,
         "releases": backup_releases.read(),
         "databases": {name: int(size) for name, size in databases.items()},
+        "schemas": read_table(work / "schemas.tsv"),
+        "origin": backup_keys.origin(),
         "files": files,
     }
     # The listing is written just before the dump takes its snapshot.
@@ -42,14 +46,20 @@ def save(work: pathlib.Path, why: str) -> str | None:
         raise
     size = sum((work / name).stat().st_size for name in files)
     print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
+    for warning in backup_crypto.warnings():
+        print(f"Warning: {warning}", file=sys.stderr)
     return point
+
+
+def read_table(file: pathlib.Path) -> dict[str, str]:
+    return dict(line.split("\t") for line in file.read_text().splitlines())
 
 
 def encrypt(file: pathlib.Path) -> str:
     """Returns the digest of the encrypted file, which an earlier attempt may have written."""
     encrypted = file.with_name(f"{file.name}.enc")
     if file.exists():
-        openssl(file, encrypted, "-e")
+        backup_crypto.encrypt(file, encrypted)
     return file_digest(encrypted)
 
 

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Writes all databases of the cloud into a folder, as they were at one moment, and beside them their names and sizes.
+# Writes all databases of the cloud into a folder, as they were at one moment, and beside them their names, sizes and
+# schema versions.
 #
 #   dump-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server
 set -euo pipefail
@@ -12,15 +13,8 @@ own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_sch
 databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
   WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
 
-# Of all tables, their columns, indexes and constraints.
 tables() {
-  sql "$databases;
-    SELECT table_schema, table_name, column_name, column_type, is_nullable, column_default
-      FROM information_schema.columns WHERE $own ORDER BY table_schema, table_name, ordinal_position;
-    SELECT table_schema, table_name, index_name, column_name, non_unique
-      FROM information_schema.statistics WHERE $own ORDER BY table_schema, table_name, index_name, seq_in_index;
-    SELECT table_schema, table_name, constraint_name, column_name
-      FROM information_schema.key_column_usage WHERE $own ORDER BY 1, 2, 3, 4" | cksum
+  sql "$databases" && bash "${0%/*}/schema-versions.sh" "${server[@]}" | tee "$folder/schemas.tsv"
 }
 
 dump() {
@@ -47,7 +41,7 @@ dump() {
 # The transaction keeps rows as they were, and not tables: one that an update changes meanwhile is written as it is later, and the
 # log would change it once more.
 # Such a change can also make the dump fail, so a failure counts only if the schema stayed the same.
-known='' status=0
+known=none status=0
 while true; do
   current=$(tables)
   [ "$current" != "$known" ] || exit "$status"

@@ -1,3 +1,331 @@
+# kubernetes:batch/v1:CronJob backups-chart/CronJob/openstack/backup-direct-restore
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  labels:
+    app.kubernetes.io/component: direct-restore
+    app.kubernetes.io/instance: backup
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: backup
+    app.kubernetes.io/part-of: genestack
+  name: backup-direct-restore
+  namespace: openstack
+spec:
+  concurrencyPolicy: Forbid
+  failedJobsHistoryLimit: 3
+  jobTemplate:
+    spec:
+      backoffLimit: 3
+      podFailurePolicy:
+        rules:
+          - action: Ignore
+            onPodConditions:
+              - status: "True"
+                type: DisruptionTarget
+      template:
+        metadata:
+          labels:
+            app.kubernetes.io/component: direct-restore
+            app.kubernetes.io/instance: backup
+            app.kubernetes.io/managed-by: pulumi
+            app.kubernetes.io/name: backup
+            app.kubernetes.io/part-of: genestack
+        spec:
+          automountServiceAccountToken: true
+          containers:
+            - command:
+                - sh
+                - -c
+                - '[ -e /var/lib/backup/finished ] || exec "$@"'
+                - sh
+                - bash
+                - /programs/restore-state.sh
+                - finish
+                - database.openstack.svc
+              env:
+                - name: BACKUP_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: key
+                      name: backup-key
+                - name: MYSQL_PWD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: database-root
+              image: genestack.local/mariadb:11.8
+              imagePullPolicy: IfNotPresent
+              name: direct-restore
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 10m
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/backup
+                  name: configuration
+                  readOnly: true
+                - mountPath: /var/lib/restore-points
+                  name: points
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/backup
+                  name: work
+          enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - /programs/restore-state.sh
+                - check
+                - database.openstack.svc
+                - POINT at TIME
+                - /var/lib/backup/finished
+              env:
+                - name: BACKUP_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: key
+                      name: backup-key
+                - name: MYSQL_PWD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: database-root
+              image: genestack.local/mariadb:11.8
+              imagePullPolicy: IfNotPresent
+              name: 0-check
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 10m
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/backup
+                  name: configuration
+                  readOnly: true
+                - mountPath: /var/lib/restore-points
+                  name: points
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/backup
+                  name: work
+            - command:
+                - sh
+                - -c
+                - '[ -e /var/lib/backup/finished ] || exec "$@"'
+                - sh
+                - /var/lib/openstack/bin/python
+                - /programs/restore_points.py
+                - fetch
+                - POINT
+                - /var/lib/backup
+                - SERVICES
+              env:
+                - name: BACKUP_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: key
+                      name: backup-key
+                - name: MYSQL_PWD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: database-root
+              image: genestack.local/openstack:2024.1
+              imagePullPolicy: IfNotPresent
+              name: 1-fetch
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 10m
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/backup
+                  name: configuration
+                  readOnly: true
+                - mountPath: /var/lib/restore-points
+                  name: points
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/backup
+                  name: work
+            - command:
+                - sh
+                - -c
+                - '[ -e /var/lib/backup/finished ] || exec "$@"'
+                - sh
+                - bash
+                - /programs/restore-databases.sh
+                - --host=database.openstack.svc
+                - /var/lib/backup
+                - POINT at TIME
+                - SERVICES
+              env:
+                - name: BACKUP_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: key
+                      name: backup-key
+                - name: MYSQL_PWD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: database-root
+              image: genestack.local/mariadb:11.8
+              imagePullPolicy: IfNotPresent
+              name: 2-load
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 10m
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/backup
+                  name: configuration
+                  readOnly: true
+                - mountPath: /var/lib/restore-points
+                  name: points
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/backup
+                  name: work
+            - command:
+                - sh
+                - -c
+                - '[ -e /var/lib/backup/finished ] || exec "$@"'
+                - sh
+                - /var/lib/openstack/bin/python
+                - /programs/restore_points.py
+                - finish
+                - /var/lib/backup
+                - cache-0.cache.openstack.svc:11211
+              env:
+                - name: BACKUP_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: key
+                      name: backup-key
+                - name: MYSQL_PWD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: database-root
+              image: genestack.local/openstack:2024.1
+              imagePullPolicy: IfNotPresent
+              name: 3-keys
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 10m
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/backup
+                  name: configuration
+                  readOnly: true
+                - mountPath: /var/lib/restore-points
+                  name: points
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/backup
+                  name: work
+          restartPolicy: Never
+          securityContext:
+            fsGroup: 42424
+            fsGroupChangePolicy: OnRootMismatch
+            runAsGroup: 42424
+            runAsNonRoot: true
+            runAsUser: 42424
+            seccompProfile:
+              type: RuntimeDefault
+          serviceAccountName: backup-direct-restore
+          tolerations:
+            - effect: NoExecute
+              key: node.kubernetes.io/not-ready
+              operator: Exists
+              tolerationSeconds: 60
+            - effect: NoExecute
+              key: node.kubernetes.io/unreachable
+              operator: Exists
+              tolerationSeconds: 60
+          volumes:
+            - emptyDir: {}
+              name: tmp
+            - name: configuration
+              projected:
+                sources:
+                  - configMap:
+                      name: backup-json-bfc394062ca4
+            - name: points
+              persistentVolumeClaim:
+                claimName: backup-points
+            - name: programs
+              projected:
+                sources:
+                  - configMap:
+                      name: backup-direct-restore-programs-8691259c37e7
+            - emptyDir: {}
+              name: work
+  schedule: "@yearly"
+  startingDeadlineSeconds: 3600
+  successfulJobsHistoryLimit: 1
+  suspend: true
+  timeZone: Etc/UTC
+---
 # kubernetes:batch/v1:CronJob backups-chart/CronJob/openstack/backup-drill
 apiVersion: batch/v1
 kind: CronJob
@@ -150,7 +478,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-c4d5b50df95e
+                      name: backup-drill-programs-0e23ecc190fa
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -330,7 +658,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-d66b3260a3ca
+                      name: backup-before-programs-365f2aff2bbf
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -338,7 +666,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-a9822c5be54f
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-7645fd1ffe5d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -350,7 +678,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-a9822c5be54f
+  name: backup-before-7645fd1ffe5d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -500,7 +828,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-d66b3260a3ca
+                  name: backup-before-programs-365f2aff2bbf
         - emptyDir: {}
           name: work
 ---
@@ -596,27 +924,82 @@ spec:
               - configMap:
                   name: backup-key-programs-56357d3494f0
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-d66b3260a3ca
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-365f2aff2bbf
 apiVersion: v1
 data:
   backup_crypto.py: |
-    """Encrypts and authenticates the files of a backup with BACKUP_KEY."""
+    """Encrypts the files of a backup with GnuPG, and authenticates its manifest and log. All keys derive from BACKUP_KEY.
 
+    GnuPG rather than age, because the published OpenStack images have it. Format 1 used OpenSSL, and BACKUP_KEY itself for both.
+    """
+
+    import functools
     import hashlib
     import hmac
     import os
     import pathlib
+    import shutil
     import subprocess
+    import sys
+    import tempfile
     from typing import BinaryIO
 
     from backup_store import CHUNK
 
+    # How files of `openssl enc` begin.
+    OPENSSL_MAGIC = b"Salted__"
+    NO_GPG = "the image of the backup pods has no gpg\n  remedy: rebuild it with `genestack images push`, or add gpg to it"
 
-    def openssl(source: pathlib.Path, result: pathlib.Path, *options: str) -> None:
-        """Encrypts or decrypts a file, and deletes the source."""
-        command = ["openssl", "enc", *options, "-aes-256-ctr", "-pbkdf2", "-pass", "env:BACKUP_KEY"]
-        subprocess.run([*command, "-in", source, "-out", result], check=True)
+
+    @functools.cache
+    def derived_key(purpose: str) -> bytes:
+        """scrypt makes each guess at a weak key expensive."""
+        return hashlib.scrypt(os.environb[b"BACKUP_KEY"], salt=f"genestack {purpose}".encode(), n=2**14, r=8, p=1, dklen=32)
+
+
+    def warnings() -> list[str]:
+        """What weakens new backups. Refusing them would be worse: every update waits for one."""
+        short = "the encryption key has fewer than 32 characters\n  remedy: replace it, and keep the old one for older backups"
+        return [
+            *([short] if len(os.environb[b"BACKUP_KEY"]) < 32 else []),
+            *([] if shutil.which("gpg") else [f"encrypting with OpenSSL, because {NO_GPG}"]),
+        ]
+
+
+    def encrypt(source: pathlib.Path, result: pathlib.Path) -> None:
+        """Deletes the source."""
+        if shutil.which("gpg"):
+            # The passphrase is stretched already, and a day's log has thousands of parts. The dump is compressed already.
+            gpg(source, result, "--symmetric", "--cipher-algo=AES256", "--s2k-count=65536", "--compress-algo=none")
+        else:
+            openssl(source, result, "-e")
         source.unlink()
+
+
+    def decrypt(source: pathlib.Path, result: pathlib.Path) -> None:
+        """Deletes the source, which the caller must have authenticated."""
+        with source.open("rb") as file:
+            is_openssl = file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
+        if is_openssl:
+            openssl(source, result, "-d")
+        elif shutil.which("gpg"):
+            gpg(source, result, "--decrypt")
+        else:
+            sys.exit(f"cannot decrypt the backup, because {NO_GPG}")
+        source.unlink()
+
+
+    def gpg(source: pathlib.Path, result: pathlib.Path, *options: str) -> None:
+        with tempfile.TemporaryDirectory() as home:
+            stateless = [f"--homedir={home}", "--no-keyring", "--no-autostart", "--no-symkey-cache", "--no-random-seed-file"]
+            command = ["gpg", "--batch", "--yes", "--quiet", *stateless, "--pinentry-mode=loopback", "--passphrase-fd=0"]
+            passphrase = derived_key("encryption").hex().encode()
+            subprocess.run([*command, "--output", result, *options, source], input=passphrase, check=True)
+
+
+    def openssl(source: pathlib.Path, result: pathlib.Path, direction: str) -> None:
+        command = ["openssl", "enc", direction, "-aes-256-ctr", "-pbkdf2", "-pass", "env:BACKUP_KEY"]
+        subprocess.run([*command, "-in", source, "-out", result], check=True)
 
 
     def digest(source: BinaryIO) -> str:
@@ -631,12 +1014,13 @@ data:
             return digest(file)
 
 
-    def seal(text: str) -> str:
-        return hmac.new(os.environb[b"BACKUP_KEY"], text.encode(), "sha256").hexdigest()
+    def seal(text: str, version: int = 2) -> str:
+        key = os.environb[b"BACKUP_KEY"] if version == 1 else derived_key("authentication")
+        return hmac.new(key, text.encode(), "sha256").hexdigest()
 
 
-    def key_id() -> str:
-        return seal("key")[:12]
+    def key_id(version: int = 2) -> str:
+        return seal("key", version)[:12]
   backup_fetch.py: |
     """Selects a backup, and downloads, verifies and decrypts it for restore-databases.sh."""
 
@@ -648,7 +1032,7 @@ data:
     import backup_keys
     import backup_log
     import backup_manifest
-    from backup_crypto import file_digest, openssl
+    from backup_crypto import decrypt, file_digest
     from backup_keys import Data
     from backup_manifest import Damaged, Unreadable
     from backup_store import backups, configuration, download
@@ -667,7 +1051,7 @@ data:
             download(backups(), f"{point}/{name}", work / name)
             if file_digest(work / name) != expected:
                 raise Damaged(point, name)
-            openssl(work / name, (work / name).with_suffix(""), "-d")
+            decrypt(work / name, (work / name).with_suffix(""))
         secrets = json.loads((work / "keys.json").read_text())
         if log:
             backup_log.fetch_parts(point, log, work)
@@ -852,13 +1236,19 @@ data:
 
 
     def read_secrets() -> dict[str, Data]:
-        return {name: data for name in configuration()["keys"] if (data := read_secret(name))}
+        return {name: data for name in configuration()["keys"] if (data := read_secret(name).get("data"))}
 
 
-    def read_secret(name: str) -> Data:
+    def origin() -> str | None:
+        """The UID of one of the Secrets. It differs between clusters that run the same cloud."""
+        uids = (read_secret(name).get("metadata", {}).get("uid") for name in configuration()["keys"])
+        return next(filter(None, uids), None)
+
+
+    def read_secret(name: str) -> dict:
         """Empty if the Secret does not exist."""
         try:
-            return keys.call(name).get("data") or {}
+            return keys.call(name)
         except urllib.error.HTTPError as error:
             if error.code != 404:
                 raise
@@ -933,14 +1323,14 @@ data:
     import shutil
     import time
 
-    from backup_crypto import file_digest, openssl, seal
+    from backup_crypto import decrypt, encrypt, file_digest, seal
     from backup_keys import Data
     from backup_manifest import TIME, Damaged
     from backup_store import download, logs
 
 
-    def seal_of(name: str, encrypted: pathlib.Path) -> str:
-        return seal(f"{name} {file_digest(encrypted)}")[:32]
+    def seal_of(name: str, encrypted: pathlib.Path, version: int = 2) -> str:
+        return seal(f"{name} {file_digest(encrypted)}", version)[:32]
 
 
     def upload(name: str, encrypted: pathlib.Path) -> None:
@@ -951,7 +1341,7 @@ data:
     def upload_parts(point: str, folder: pathlib.Path) -> None:
         """A part stays on disk encrypted until it is uploaded, so a retry writes the same object."""
         for part in sorted(folder.glob("[0-9]*.sql.zst")):
-            openssl(part, folder / part.name.replace(".sql.zst", ".enc"), "-e")
+            encrypt(part, folder / part.name.replace(".sql.zst", ".enc"))
         for encrypted in sorted(folder.glob("[0-9]*.enc")):
             upload(f"{point}/{encrypted.stem}", encrypted)
 
@@ -959,7 +1349,7 @@ data:
     def upload_keys(point: str, secrets: dict[str, Data], work: pathlib.Path) -> None:
         plain, encrypted = work / "new-keys", work / "new-keys.enc"
         plain.write_text(json.dumps(secrets))
-        openssl(plain, encrypted, "-e")
+        encrypt(plain, encrypted)
         # Changes within one second must sort by time too.
         seconds, microseconds = divmod(time.time_ns() // 1000, 1_000_000)
         upload(f"keys-{point}/{time.strftime(TIME, time.gmtime(seconds))}-{microseconds:06}", encrypted)
@@ -977,9 +1367,9 @@ data:
         encrypted, plain = work / "part.enc", work / "part"
         download(logs(), file, encrypted)
         name, _, written = file.rpartition("-")
-        if seal_of(name, encrypted) != written:
+        if all(seal_of(name, encrypted, version) != written for version in (2, 1)):
             raise Damaged(point, description)
-        openssl(encrypted, plain, "-d")
+        decrypt(encrypted, plain)
         return plain
 
 
@@ -1040,11 +1430,15 @@ data:
 
 
     def seal_of(manifest: dict) -> str:
-        return seal(json.dumps(manifest, sort_keys=True))
+        return seal(json.dumps(manifest, sort_keys=True), format_of(manifest))
+
+
+    def format_of(manifest: dict) -> int:
+        return manifest.get("format", 1)
 
 
     def write(point: str, manifest: dict, work: pathlib.Path) -> None:
-        keyed = {**manifest, "key": key_id()}
+        keyed = {**manifest, "format": 2, "name": point, "key": key_id()}
         (work / MANIFEST).write_text(json.dumps({**keyed, "seal": seal_of(keyed)}))
         backups().write(f"{point}/{MANIFEST}", work / MANIFEST)
 
@@ -1058,9 +1452,10 @@ data:
             is_authentic = hmac.compare_digest(written, seal_of(manifest))
         except (ValueError, KeyError, TypeError, AttributeError):
             raise Damaged(point, MANIFEST) from None
-        if key != key_id():
+        if key != key_id(format_of(manifest)):
             raise OtherKey(point)
-        if not is_authentic:
+        # Under a later name, an old backup would pass for the latest. Format 1 does not record the name.
+        if not is_authentic or manifest.get("name", point) != point:
             raise Damaged(point, MANIFEST)
         return manifest
 
@@ -1222,19 +1617,21 @@ data:
     import contextlib
     import json
     import pathlib
+    import sys
     import time
 
+    import backup_crypto
     import backup_keys
     import backup_manifest
     import backup_releases
-    from backup_crypto import digest, file_digest, openssl
+    from backup_crypto import digest, file_digest
     from backup_store import backups, configuration
 
 
     def save(work: pathlib.Path, why: str) -> str | None:
         """Returns the name of the backup. Can be called again after a failure."""
         listing = work / "databases.tsv"
-        databases = dict(line.split("\t") for line in listing.read_text().splitlines())
+        databases = read_table(listing)
         if not databases:
             print("there are no databases yet, and nothing to save")
             return None
@@ -1246,6 +1643,8 @@ data:
             "why": why,
             "releases": backup_releases.read(),
             "databases": {name: int(size) for name, size in databases.items()},
+            "schemas": read_table(work / "schemas.tsv"),
+            "origin": backup_keys.origin(),
             "files": files,
         }
         # The listing is written just before the dump takes its snapshot.
@@ -1261,14 +1660,20 @@ data:
             raise
         size = sum((work / name).stat().st_size for name in files)
         print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
+        for warning in backup_crypto.warnings():
+            print(f"Warning: {warning}", file=sys.stderr)
         return point
+
+
+    def read_table(file: pathlib.Path) -> dict[str, str]:
+        return dict(line.split("\t") for line in file.read_text().splitlines())
 
 
     def encrypt(file: pathlib.Path) -> str:
         """Returns the digest of the encrypted file, which an earlier attempt may have written."""
         encrypted = file.with_name(f"{file.name}.enc")
         if file.exists():
-            openssl(file, encrypted, "-e")
+            backup_crypto.encrypt(file, encrypted)
         return file_digest(encrypted)
 
 
@@ -1436,7 +1841,8 @@ data:
       sql <<<"SELECT name, SUM(number) FROM ($counts) AS counts GROUP BY name HAVING SUM(number) > 0 ORDER BY name"
   dump-databases.sh: |
     #!/bin/bash
-    # Writes all databases of the cloud into a folder, as they were at one moment, and beside them their names and sizes.
+    # Writes all databases of the cloud into a folder, as they were at one moment, and beside them their names, sizes and
+    # schema versions.
     #
     #   dump-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
@@ -1449,15 +1855,8 @@ data:
     databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
       WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
 
-    # Of all tables, their columns, indexes and constraints.
     tables() {
-      sql "$databases;
-        SELECT table_schema, table_name, column_name, column_type, is_nullable, column_default
-          FROM information_schema.columns WHERE $own ORDER BY table_schema, table_name, ordinal_position;
-        SELECT table_schema, table_name, index_name, column_name, non_unique
-          FROM information_schema.statistics WHERE $own ORDER BY table_schema, table_name, index_name, seq_in_index;
-        SELECT table_schema, table_name, constraint_name, column_name
-          FROM information_schema.key_column_usage WHERE $own ORDER BY 1, 2, 3, 4" | cksum
+      sql "$databases" && bash "${0%/*}/schema-versions.sh" "${server[@]}" | tee "$folder/schemas.tsv"
     }
 
     dump() {
@@ -1484,7 +1883,7 @@ data:
     # The transaction keeps rows as they were, and not tables: one that an update changes meanwhile is written as it is later, and the
     # log would change it once more.
     # Such a change can also make the dump fail, so a failure counts only if the schema stayed the same.
-    known='' status=0
+    known=none status=0
     while true; do
       current=$(tables)
       [ "$current" != "$known" ] || exit "$status"
@@ -1736,6 +2135,31 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  schema-versions.sh: |
+    #!/bin/bash
+    # Prints each database with tables, a tab, and a checksum of its Alembic revisions, columns, indexes and constraints. The revisions
+    # alone would miss a migration that was killed, because MariaDB commits each schema change at once.
+    #
+    #   schema-versions.sh OPTION...      OPTION: of MariaDB's clients, to reach the server
+    set -euo pipefail
+    server=("$@")
+    bash "${0%/*}/wait-for-database.sh" "${server[@]}"
+    sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
+    own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
+      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+
+    # Found by their column, because some services rename the table alembic_version or have several.
+    revisions=$(sql "SELECT CONCAT('UNION ALL SELECT ''', table_schema, ''', CRC32(version_num) FROM \`', table_schema, '\`.\`', table_name, '\`')
+      FROM information_schema.columns WHERE $own AND column_name = 'version_num'")
+    sql "SELECT table_schema, SUM(checksum) FROM (
+        SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, column_name, column_type, is_nullable, column_default)) AS checksum
+          FROM information_schema.columns WHERE $own
+        UNION ALL SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, index_name, seq_in_index, column_name, non_unique))
+          FROM information_schema.statistics WHERE $own
+        UNION ALL SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, constraint_name, column_name))
+          FROM information_schema.key_column_usage WHERE $own
+        $revisions
+      ) AS parts GROUP BY table_schema ORDER BY table_schema"
   wait-for-database.sh: |
     #!/bin/bash
     # Waits until MariaDB accepts a connection. Where NetworkPolicies are enforced, a new pod's connections are refused until the
@@ -1774,10 +2198,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-d66b3260a3ca
+  name: backup-before-programs-365f2aff2bbf
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-c4d5b50df95e
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-8691259c37e7
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -1809,23 +2233,78 @@ data:
       WHERE restored.table_schema REGEXP '_restored$' AND id.extra LIKE '%auto_increment%'")
     sql <<<"$statements"
   backup_crypto.py: |
-    """Encrypts and authenticates the files of a backup with BACKUP_KEY."""
+    """Encrypts the files of a backup with GnuPG, and authenticates its manifest and log. All keys derive from BACKUP_KEY.
 
+    GnuPG rather than age, because the published OpenStack images have it. Format 1 used OpenSSL, and BACKUP_KEY itself for both.
+    """
+
+    import functools
     import hashlib
     import hmac
     import os
     import pathlib
+    import shutil
     import subprocess
+    import sys
+    import tempfile
     from typing import BinaryIO
 
     from backup_store import CHUNK
 
+    # How files of `openssl enc` begin.
+    OPENSSL_MAGIC = b"Salted__"
+    NO_GPG = "the image of the backup pods has no gpg\n  remedy: rebuild it with `genestack images push`, or add gpg to it"
 
-    def openssl(source: pathlib.Path, result: pathlib.Path, *options: str) -> None:
-        """Encrypts or decrypts a file, and deletes the source."""
-        command = ["openssl", "enc", *options, "-aes-256-ctr", "-pbkdf2", "-pass", "env:BACKUP_KEY"]
-        subprocess.run([*command, "-in", source, "-out", result], check=True)
+
+    @functools.cache
+    def derived_key(purpose: str) -> bytes:
+        """scrypt makes each guess at a weak key expensive."""
+        return hashlib.scrypt(os.environb[b"BACKUP_KEY"], salt=f"genestack {purpose}".encode(), n=2**14, r=8, p=1, dklen=32)
+
+
+    def warnings() -> list[str]:
+        """What weakens new backups. Refusing them would be worse: every update waits for one."""
+        short = "the encryption key has fewer than 32 characters\n  remedy: replace it, and keep the old one for older backups"
+        return [
+            *([short] if len(os.environb[b"BACKUP_KEY"]) < 32 else []),
+            *([] if shutil.which("gpg") else [f"encrypting with OpenSSL, because {NO_GPG}"]),
+        ]
+
+
+    def encrypt(source: pathlib.Path, result: pathlib.Path) -> None:
+        """Deletes the source."""
+        if shutil.which("gpg"):
+            # The passphrase is stretched already, and a day's log has thousands of parts. The dump is compressed already.
+            gpg(source, result, "--symmetric", "--cipher-algo=AES256", "--s2k-count=65536", "--compress-algo=none")
+        else:
+            openssl(source, result, "-e")
         source.unlink()
+
+
+    def decrypt(source: pathlib.Path, result: pathlib.Path) -> None:
+        """Deletes the source, which the caller must have authenticated."""
+        with source.open("rb") as file:
+            is_openssl = file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
+        if is_openssl:
+            openssl(source, result, "-d")
+        elif shutil.which("gpg"):
+            gpg(source, result, "--decrypt")
+        else:
+            sys.exit(f"cannot decrypt the backup, because {NO_GPG}")
+        source.unlink()
+
+
+    def gpg(source: pathlib.Path, result: pathlib.Path, *options: str) -> None:
+        with tempfile.TemporaryDirectory() as home:
+            stateless = [f"--homedir={home}", "--no-keyring", "--no-autostart", "--no-symkey-cache", "--no-random-seed-file"]
+            command = ["gpg", "--batch", "--yes", "--quiet", *stateless, "--pinentry-mode=loopback", "--passphrase-fd=0"]
+            passphrase = derived_key("encryption").hex().encode()
+            subprocess.run([*command, "--output", result, *options, source], input=passphrase, check=True)
+
+
+    def openssl(source: pathlib.Path, result: pathlib.Path, direction: str) -> None:
+        command = ["openssl", "enc", direction, "-aes-256-ctr", "-pbkdf2", "-pass", "env:BACKUP_KEY"]
+        subprocess.run([*command, "-in", source, "-out", result], check=True)
 
 
     def digest(source: BinaryIO) -> str:
@@ -1840,12 +2319,13 @@ data:
             return digest(file)
 
 
-    def seal(text: str) -> str:
-        return hmac.new(os.environb[b"BACKUP_KEY"], text.encode(), "sha256").hexdigest()
+    def seal(text: str, version: int = 2) -> str:
+        key = os.environb[b"BACKUP_KEY"] if version == 1 else derived_key("authentication")
+        return hmac.new(key, text.encode(), "sha256").hexdigest()
 
 
-    def key_id() -> str:
-        return seal("key")[:12]
+    def key_id(version: int = 2) -> str:
+        return seal("key", version)[:12]
   backup_fetch.py: |
     """Selects a backup, and downloads, verifies and decrypts it for restore-databases.sh."""
 
@@ -1857,7 +2337,7 @@ data:
     import backup_keys
     import backup_log
     import backup_manifest
-    from backup_crypto import file_digest, openssl
+    from backup_crypto import decrypt, file_digest
     from backup_keys import Data
     from backup_manifest import Damaged, Unreadable
     from backup_store import backups, configuration, download
@@ -1876,7 +2356,7 @@ data:
             download(backups(), f"{point}/{name}", work / name)
             if file_digest(work / name) != expected:
                 raise Damaged(point, name)
-            openssl(work / name, (work / name).with_suffix(""), "-d")
+            decrypt(work / name, (work / name).with_suffix(""))
         secrets = json.loads((work / "keys.json").read_text())
         if log:
             backup_log.fetch_parts(point, log, work)
@@ -2061,13 +2541,19 @@ data:
 
 
     def read_secrets() -> dict[str, Data]:
-        return {name: data for name in configuration()["keys"] if (data := read_secret(name))}
+        return {name: data for name in configuration()["keys"] if (data := read_secret(name).get("data"))}
 
 
-    def read_secret(name: str) -> Data:
+    def origin() -> str | None:
+        """The UID of one of the Secrets. It differs between clusters that run the same cloud."""
+        uids = (read_secret(name).get("metadata", {}).get("uid") for name in configuration()["keys"])
+        return next(filter(None, uids), None)
+
+
+    def read_secret(name: str) -> dict:
         """Empty if the Secret does not exist."""
         try:
-            return keys.call(name).get("data") or {}
+            return keys.call(name)
         except urllib.error.HTTPError as error:
             if error.code != 404:
                 raise
@@ -2142,14 +2628,14 @@ data:
     import shutil
     import time
 
-    from backup_crypto import file_digest, openssl, seal
+    from backup_crypto import decrypt, encrypt, file_digest, seal
     from backup_keys import Data
     from backup_manifest import TIME, Damaged
     from backup_store import download, logs
 
 
-    def seal_of(name: str, encrypted: pathlib.Path) -> str:
-        return seal(f"{name} {file_digest(encrypted)}")[:32]
+    def seal_of(name: str, encrypted: pathlib.Path, version: int = 2) -> str:
+        return seal(f"{name} {file_digest(encrypted)}", version)[:32]
 
 
     def upload(name: str, encrypted: pathlib.Path) -> None:
@@ -2160,7 +2646,7 @@ data:
     def upload_parts(point: str, folder: pathlib.Path) -> None:
         """A part stays on disk encrypted until it is uploaded, so a retry writes the same object."""
         for part in sorted(folder.glob("[0-9]*.sql.zst")):
-            openssl(part, folder / part.name.replace(".sql.zst", ".enc"), "-e")
+            encrypt(part, folder / part.name.replace(".sql.zst", ".enc"))
         for encrypted in sorted(folder.glob("[0-9]*.enc")):
             upload(f"{point}/{encrypted.stem}", encrypted)
 
@@ -2168,7 +2654,7 @@ data:
     def upload_keys(point: str, secrets: dict[str, Data], work: pathlib.Path) -> None:
         plain, encrypted = work / "new-keys", work / "new-keys.enc"
         plain.write_text(json.dumps(secrets))
-        openssl(plain, encrypted, "-e")
+        encrypt(plain, encrypted)
         # Changes within one second must sort by time too.
         seconds, microseconds = divmod(time.time_ns() // 1000, 1_000_000)
         upload(f"keys-{point}/{time.strftime(TIME, time.gmtime(seconds))}-{microseconds:06}", encrypted)
@@ -2186,9 +2672,9 @@ data:
         encrypted, plain = work / "part.enc", work / "part"
         download(logs(), file, encrypted)
         name, _, written = file.rpartition("-")
-        if seal_of(name, encrypted) != written:
+        if all(seal_of(name, encrypted, version) != written for version in (2, 1)):
             raise Damaged(point, description)
-        openssl(encrypted, plain, "-d")
+        decrypt(encrypted, plain)
         return plain
 
 
@@ -2249,11 +2735,15 @@ data:
 
 
     def seal_of(manifest: dict) -> str:
-        return seal(json.dumps(manifest, sort_keys=True))
+        return seal(json.dumps(manifest, sort_keys=True), format_of(manifest))
+
+
+    def format_of(manifest: dict) -> int:
+        return manifest.get("format", 1)
 
 
     def write(point: str, manifest: dict, work: pathlib.Path) -> None:
-        keyed = {**manifest, "key": key_id()}
+        keyed = {**manifest, "format": 2, "name": point, "key": key_id()}
         (work / MANIFEST).write_text(json.dumps({**keyed, "seal": seal_of(keyed)}))
         backups().write(f"{point}/{MANIFEST}", work / MANIFEST)
 
@@ -2267,9 +2757,10 @@ data:
             is_authentic = hmac.compare_digest(written, seal_of(manifest))
         except (ValueError, KeyError, TypeError, AttributeError):
             raise Damaged(point, MANIFEST) from None
-        if key != key_id():
+        if key != key_id(format_of(manifest)):
             raise OtherKey(point)
-        if not is_authentic:
+        # Under a later name, an old backup would pass for the latest. Format 1 does not record the name.
+        if not is_authentic or manifest.get("name", point) != point:
             raise Damaged(point, MANIFEST)
         return manifest
 
@@ -2431,19 +2922,21 @@ data:
     import contextlib
     import json
     import pathlib
+    import sys
     import time
 
+    import backup_crypto
     import backup_keys
     import backup_manifest
     import backup_releases
-    from backup_crypto import digest, file_digest, openssl
+    from backup_crypto import digest, file_digest
     from backup_store import backups, configuration
 
 
     def save(work: pathlib.Path, why: str) -> str | None:
         """Returns the name of the backup. Can be called again after a failure."""
         listing = work / "databases.tsv"
-        databases = dict(line.split("\t") for line in listing.read_text().splitlines())
+        databases = read_table(listing)
         if not databases:
             print("there are no databases yet, and nothing to save")
             return None
@@ -2455,6 +2948,8 @@ data:
             "why": why,
             "releases": backup_releases.read(),
             "databases": {name: int(size) for name, size in databases.items()},
+            "schemas": read_table(work / "schemas.tsv"),
+            "origin": backup_keys.origin(),
             "files": files,
         }
         # The listing is written just before the dump takes its snapshot.
@@ -2470,14 +2965,20 @@ data:
             raise
         size = sum((work / name).stat().st_size for name in files)
         print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
+        for warning in backup_crypto.warnings():
+            print(f"Warning: {warning}", file=sys.stderr)
         return point
+
+
+    def read_table(file: pathlib.Path) -> dict[str, str]:
+        return dict(line.split("\t") for line in file.read_text().splitlines())
 
 
     def encrypt(file: pathlib.Path) -> str:
         """Returns the digest of the encrypted file, which an earlier attempt may have written."""
         encrypted = file.with_name(f"{file.name}.enc")
         if file.exists():
-            openssl(file, encrypted, "-e")
+            backup_crypto.encrypt(file, encrypted)
         return file_digest(encrypted)
 
 
@@ -2628,7 +3129,8 @@ data:
         return None
   dump-databases.sh: |
     #!/bin/bash
-    # Writes all databases of the cloud into a folder, as they were at one moment, and beside them their names and sizes.
+    # Writes all databases of the cloud into a folder, as they were at one moment, and beside them their names, sizes and
+    # schema versions.
     #
     #   dump-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
@@ -2641,15 +3143,8 @@ data:
     databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
       WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
 
-    # Of all tables, their columns, indexes and constraints.
     tables() {
-      sql "$databases;
-        SELECT table_schema, table_name, column_name, column_type, is_nullable, column_default
-          FROM information_schema.columns WHERE $own ORDER BY table_schema, table_name, ordinal_position;
-        SELECT table_schema, table_name, index_name, column_name, non_unique
-          FROM information_schema.statistics WHERE $own ORDER BY table_schema, table_name, index_name, seq_in_index;
-        SELECT table_schema, table_name, constraint_name, column_name
-          FROM information_schema.key_column_usage WHERE $own ORDER BY 1, 2, 3, 4" | cksum
+      sql "$databases" && bash "${0%/*}/schema-versions.sh" "${server[@]}" | tee "$folder/schemas.tsv"
     }
 
     dump() {
@@ -2676,7 +3171,1458 @@ data:
     # The transaction keeps rows as they were, and not tables: one that an update changes meanwhile is written as it is later, and the
     # log would change it once more.
     # Such a change can also make the dump fail, so a failure counts only if the schema stayed the same.
-    known='' status=0
+    known=none status=0
+    while true; do
+      current=$(tables)
+      [ "$current" != "$known" ] || exit "$status"
+      known=$current
+      # Not `dump || status=$?`, which would turn errexit off inside the function.
+      set +e
+      (set -e && dump)
+      status=$?
+      set -e
+    done
+  keys.py: |
+    """Makes and rotates the keys in a Secret. What is there already is never made anew: it has encrypted something.
+
+    Keystone reads one as a folder of files named 0, 1, 2, ... As in Keystone's own repositories, 0 is the staged key, the
+    highest number the primary one, with which Keystone encrypts, and those between may still decrypt. A key is staged one
+    period before it becomes primary, so that every server has it by then.
+    https://docs.openstack.org/keystone/latest/admin/fernet-token-faq.html
+
+    Usage: keys.py setup|rotate SECRET MAX_ACTIVE_KEYS
+           keys.py fill SECRET NAME TEXT   puts a text there; {fernet} in it becomes a key, {hex} 32 random characters,
+                                           {identity} a private key and its certificate, which vouches for itself
+    """
+
+    import base64
+    import os
+    import secrets
+    import subprocess
+    import sys
+
+    import kubernetes_api
+
+
+    def new_key():
+        """A key as cryptography.fernet.Fernet.generate_key() makes it."""
+        return base64.urlsafe_b64encode(os.urandom(32))
+
+
+    def new_identity():
+        """For those who trust whoever has the same one: no authority signs it, and it does not end."""
+        command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 36500 -keyout - -out -"
+        made = subprocess.run([*command.split(), "-subj", "/CN=genestack"], check=True, capture_output=True, text=True)
+        return made.stdout
+
+
+    class Made(dict):
+        """What a text asks for, made when it does."""
+
+        makers = {"fernet": lambda: new_key().decode(), "hex": lambda: secrets.token_hex(16), "identity": new_identity}
+
+        def __missing__(self, name):
+            return self.makers[name]()
+
+
+    def rotate(keys, max_active_keys):
+        """The keys (number -> key) after one rotation: staged becomes primary, the oldest ones go."""
+        rotated = {number: key for number, key in keys.items() if number != 0}
+        rotated[max(keys) + 1] = keys[0]
+        newest = sorted(rotated)[-(max_active_keys - 1) :]
+        return {0: new_key(), **{number: rotated[number] for number in newest}}
+
+
+    def call(secret, patch=None):
+        """Reads a Secret of the pod's namespace, or changes it."""
+        return kubernetes_api.call(f"/api/v1/namespaces/{kubernetes_api.read('namespace')}/secrets/{secret}", patch)
+
+
+    def read(secret):
+        """The Secret, and its data (name -> bytes)."""
+        found = call(secret)
+        return found, {name: base64.b64decode(value) for name, value in (found.get("data") or {}).items()}
+
+
+    def patch_of(found, data):
+        """A merge patch to the given data (name -> bytes); it fails where someone else changed the Secret meanwhile."""
+        encoded = {name: base64.b64encode(value).decode() for name, value in data.items()}
+        gone = {name: None for name in found.get("data") or {} if name not in encoded}
+        return {"metadata": {"resourceVersion": found["metadata"]["resourceVersion"]}, "data": {**gone, **encoded}}
+
+
+    def fill(secret, name, text):
+        found, data = read(secret)
+        if name in data:
+            print(f"{secret}: has {name}, nothing to do")
+            return
+        made = text.format_map(Made())
+        call(secret, patch_of(found, {**data, name: made.encode()}))
+        print(f"{secret}: made {name}")
+
+
+    def change_keys(action, secret, max_active_keys):
+        found, data = read(secret)
+        keys = {int(name): key for name, key in data.items()}
+        if action == "setup" and keys:
+            print(f"{secret}: has {len(keys)} keys, nothing to do")
+            return
+        if action == "rotate" and not keys:
+            sys.exit(f"{secret}: has no keys to rotate")
+        keys = {0: new_key(), 1: new_key()} if action == "setup" else rotate(keys, max_active_keys)
+        call(secret, patch_of(found, {str(number): key for number, key in keys.items()}))
+        print(f"{secret}: keys {', '.join(map(str, sorted(keys)))}")
+
+
+    def main(action, secret, *arguments):
+        if action == "fill":
+            fill(secret, *arguments)
+        else:
+            change_keys(action, secret, int(arguments[0]))
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
+        """Reads what is at a path, or changes it."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else "PATCH",
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  replay-log.sh: |
+    #!/bin/bash
+    # Replaces the dump in a folder by one with its log applied. Runs under scratch-server.sh.
+    #
+    #   replay-log.sh FOLDER --socket=PATH
+    set -euo pipefail
+    folder=$1 socket=$2
+    # The log may change root's password.
+    mariadb "$socket" --user=root -e "CREATE USER replay@localhost; GRANT ALL ON *.* TO replay@localhost WITH GRANT OPTION"
+    server=("$socket" --user=replay)
+
+    zstd --decompress --stdout "$folder/databases.sql.zst" | mariadb "${server[@]}"
+    # Up to the requested time; `latest` sorts after every time. Each transaction begins with a comment that has its time, such as
+    # "#261222  9:30:00 server id 1 ... GTID 0-1-5".
+    log() {
+      zstd --decompress --stdout "$folder/log.sql.zst" | LC_ALL=C awk -v end="$(cat "$folder/log-end")" '
+        /^#[0-9]+ .*\tGTID / {
+          time = $2
+          gsub(":", "", time)
+          if (sprintf("20%sT%06dZ", substr($1, 2), time) > end) exit
+        }
+        1'
+    }
+    mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
+    # Backups hold no accounts, so statements that change one do not find it.
+    if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp '^ERROR (1133|1141|1396) '; then exit 1; fi
+    bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"
+  restore-databases.sh: |
+    #!/bin/bash
+    # Puts the databases of a restore point in the place of today's.
+    #
+    #   restore-databases.sh SERVER FOLDER RESTORE [DATABASE...]      SERVER: --host=NAME or --socket=PATH
+    #                                                                 RESTORE: the name of this restore, which is done once
+    #                                                                 DATABASE: default is all
+    #
+    # They are loaded beside today's, under names of their own, and take the place of these in one statement, which a server
+    # completes or takes back: whatever fails before leaves the cloud as it was.
+    set -euo pipefail
+    server=("$1" --user=root) folder=$2 restore=$3
+    bash "${0%/*}/wait-for-database.sh" "${server[@]}"
+    # On standard input, because the statement that swaps the tables can exceed Linux's 128 KiB for one argument.
+    sql() { mariadb "${server[@]}" --batch --skip-column-names <<<"$1"; }
+    ending() { sql "SELECT schema_name FROM information_schema.schemata WHERE schema_name REGEXP '_$1$'"; }
+    drop() { ending "$1" | while read -r name; do sql "DROP DATABASE \`$name\`"; done; }
+
+    # What an interrupted restore has left.
+    drop restored
+    drop replaced
+
+    sql "CREATE DATABASE IF NOT EXISTS genestack;
+      CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
+    # An earlier attempt may have swapped the tables and failed afterwards.
+    ended=$(sql "SELECT ended FROM genestack.restores WHERE name = '$restore'")
+    if [ -n "$ended" ]; then
+      echo "$restore: the databases were restored at $ended UTC"
+      exit
+    fi
+    # As it was at the end of the log that belongs to it.
+    [ ! -e "$folder/log.sql.zst" ] || bash "${0%/*}/scratch-server.sh" "$folder" replay-log.sh
+
+    # A statement is a line of its own in a dump, and line breaks in values are escaped.
+    # Older dumps load each table in one transaction, which Galera rejects above wsrep_max_ws_size.
+    # shellcheck disable=SC2016
+    zstd --decompress --stdout "$folder/databases.sql.zst" |
+      LC_ALL=C awk -v chosen="$(printf '`%s`' "${@:4}")" \
+        '/^-- Current Database: / { skip = chosen != "``" && !index(chosen, $4) } !skip' |
+      LC_ALL=C sed --regexp-extended 's/^(CREATE DATABASE .*|USE )`([^`]+)`/\1`\2_restored`/
+        s/^(SET @OLD_AUTOCOMMIT=@@AUTOCOMMIT, @@AUTOCOMMIT=)0;$/\11;/' |
+      mariadb "${server[@]}"
+
+    moves() {
+      sql "SELECT CONCAT('\`$1\`.\`', table_name, '\` TO \`$2\`.\`', table_name, '\`') FROM information_schema.tables
+        WHERE table_schema = '$1' AND table_type = 'BASE TABLE'"
+    }
+    # A database that was still empty at the time of the backup keeps its tables.
+    filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '_restored$'")
+    all=$(for new in $filled; do
+      name=${new%_restored}
+      character="CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci"
+      sql "CREATE DATABASE IF NOT EXISTS \`$name\` $character; CREATE DATABASE \`${name}_replaced\` $character"
+      moves "$name" "${name}_replaced"
+      moves "$new" "$name"
+    done | paste --serial --delimiters=,)
+
+    bash "${0%/*}/advance-counters.sh" "${server[@]}"
+
+    # Before the swap, so that the restore never looks finished without its keys. See restore-state.sh.
+    sql "DROP TABLE IF EXISTS genestack.pending_restore;
+      CREATE TABLE genestack.pending_restore (name VARCHAR(255) PRIMARY KEY) ENGINE=InnoDB;
+      INSERT INTO genestack.pending_restore VALUES ('$restore')"
+
+    # Transactions that are open would hold it up.
+    end_others="FOR one IN (SELECT id FROM information_schema.processlist WHERE user NOT IN ('root', 'system user'))
+      DO KILL one.id; END FOR"
+    mariadb "${server[@]}" --delimiter=// -e "BEGIN NOT ATOMIC
+      DECLARE CONTINUE HANDLER FOR 1094 BEGIN END; # it has ended itself
+      $end_others;
+    END"
+    sql "SET lock_wait_timeout = 60; RENAME TABLE $all;
+      INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP())"
+    drop restored
+    drop replaced
+    echo "$restore: done"
+  restore-state.sh: |
+    #!/bin/bash
+    # Reads and records whether a restore has finished. Its Job runs again whenever the pod spec changes.
+    #
+    #   restore-state.sh check HOST RESTORE FILE      creates FILE if the restore has finished; writes nothing to the database
+    #   restore-state.sh finish HOST                  records that the pending restore has finished
+    #
+    # genestack.restores lists the restores whose tables were swapped in. genestack.pending_restore names the one that still has to
+    # write its keys and flush the cache. A restore has finished when it is in the first table and not in the second, which also
+    # holds for restores by versions that had only the first.
+    set -euo pipefail
+    action=$1 server=(--host="$2" --user=root)
+    bash "${0%/*}/wait-for-database.sh" "${server[@]}"
+    sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
+
+    check() {
+      local restore=$1 file=$2 tables ended='' pending=''
+      # A failed query must stop the Job: taken for "no such table", it would repeat the restore.
+      tables=$(sql "SELECT table_name FROM information_schema.tables WHERE table_schema = 'genestack'")
+      if grep --quiet --line-regexp restores <<<"$tables"; then
+        ended=$(sql "SELECT ended FROM genestack.restores WHERE name = '$restore'")
+      fi
+      if grep --quiet --line-regexp pending_restore <<<"$tables"; then
+        pending=$(sql "SELECT name FROM genestack.pending_restore WHERE name = '$restore'")
+      fi
+      if [ -n "$ended" ] && [ -z "$pending" ]; then
+        echo "Restore $restore finished at $ended UTC. Nothing to do."
+        touch "$file"
+      fi
+    }
+
+    case $action in
+    check) check "$3" "$4" ;;
+    # Not DELETE: backups exclude this database, so a row event for it would fail when the binary log is replayed.
+    finish) sql "DROP TABLE IF EXISTS genestack.pending_restore" ;;
+    *) exit 2 ;;
+    esac
+  restore_points.py: |
+    """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/backups.md.
+
+    Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.sh has written to FOLDER
+           restore_points.py before FOLDER [RESTORE]    the same, before schema migrations or a restore
+           restore_points.py follow FOLDER              uploads what follow-databases.sh writes to FOLDER, until it is stopped
+           restore_points.py list
+           restore_points.py fetch POINT FOLDER [SERVICE...]    POINT: a name, a time within a log, or `latest`
+                                                                SERVICE: whose databases to restore, by default all
+           restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
+    """
+
+    import json
+    import os
+    import pathlib
+    import sys
+
+    import backup_fetch
+    import backup_follow
+    import backup_keys
+    import backup_log
+    import backup_manifest
+    import backup_releases
+    import backup_retention
+    import backup_retry
+    import backup_save
+    import backup_store
+
+
+    def save(folder: str, why: str) -> None:
+        if backup_save.save(pathlib.Path(folder), why) and "KEEP_POINTS" in os.environ:
+            backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
+
+
+    def before(folder: str, restore: str = "") -> None:
+        work = pathlib.Path(folder)
+        is_next = restore and restore not in (work / "restores").read_text().splitlines()
+        backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}" if is_next else "before an update")
+        backup_releases.write(work)
+
+
+    def show() -> None:
+        """Prints a line of JSON per backup, newest first."""
+        for point, manifest in reversed(backup_manifest.read_all().items()):
+            if isinstance(manifest, backup_manifest.Unreadable):
+                print(json.dumps({"name": point, "unreadable": str(manifest)}))
+                continue
+            if not backup_manifest.is_own(manifest):
+                print(json.dumps({"name": point, "unreadable": f"it belongs to the cloud {manifest['cloud']}"}))
+                continue
+            log = backup_log.parts(point) if manifest["why"] == backup_manifest.FOLLOWED else []
+            print(json.dumps({"name": point, **manifest, **({"until": backup_log.time_of(log[-1])} if log else {})}))
+
+
+    def finish(folder: str, *servers: str) -> None:
+        backup_keys.restore(json.loads(pathlib.Path(folder, "keys.json").read_text()))
+        for server in servers:
+            flush_cache(server)
+
+
+    def flush_cache(server: str) -> None:
+        with backup_retry.memcached(server) as connection:
+            connection.sendall(b"flush_all\r\n")
+            print(f"{server}: {connection.recv(64).decode().strip()}")
+
+
+    def main(action: str, *arguments: str) -> None:
+        actions = {
+            "save": save,
+            "before": before,
+            "follow": backup_follow.follow,
+            "list": show,
+            "fetch": backup_fetch.fetch,
+            "finish": finish,
+        }
+        try:
+            actions[action](*arguments)
+        except Exception as error:
+            remedy = error.remedy if isinstance(error, backup_manifest.Unreadable) else backup_store.remedy_for(error)
+            if not remedy:
+                raise
+            sys.exit(f"{error}\n  remedy: {remedy}")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+  schema-versions.sh: |
+    #!/bin/bash
+    # Prints each database with tables, a tab, and a checksum of its Alembic revisions, columns, indexes and constraints. The revisions
+    # alone would miss a migration that was killed, because MariaDB commits each schema change at once.
+    #
+    #   schema-versions.sh OPTION...      OPTION: of MariaDB's clients, to reach the server
+    set -euo pipefail
+    server=("$@")
+    bash "${0%/*}/wait-for-database.sh" "${server[@]}"
+    sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
+    own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
+      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+
+    # Found by their column, because some services rename the table alembic_version or have several.
+    revisions=$(sql "SELECT CONCAT('UNION ALL SELECT ''', table_schema, ''', CRC32(version_num) FROM \`', table_schema, '\`.\`', table_name, '\`')
+      FROM information_schema.columns WHERE $own AND column_name = 'version_num'")
+    sql "SELECT table_schema, SUM(checksum) FROM (
+        SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, column_name, column_type, is_nullable, column_default)) AS checksum
+          FROM information_schema.columns WHERE $own
+        UNION ALL SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, index_name, seq_in_index, column_name, non_unique))
+          FROM information_schema.statistics WHERE $own
+        UNION ALL SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, constraint_name, column_name))
+          FROM information_schema.key_column_usage WHERE $own
+        $revisions
+      ) AS parts GROUP BY table_schema ORDER BY table_schema"
+  scratch-server.sh: |
+    #!/bin/bash
+    # Runs another script of this folder against an empty MariaDB server without networking, and deletes the server afterwards.
+    #
+    #   scratch-server.sh FOLDER SCRIPT      runs SCRIPT FOLDER --socket=PATH; root has no password
+    set -euo pipefail
+    folder=$1 script=$2
+    home=$(mktemp --directory "$folder/server-XXXXXX")
+    socket=--socket=$home/socket
+    # It is the password for the cloud's server.
+    unset MYSQL_PWD
+
+    mariadb-install-db --no-defaults --datadir="$home/data" --auth-root-authentication-method=normal --skip-test-db >/dev/null
+    # Nothing has to survive a crash.
+    mariadbd --no-defaults "$socket" --datadir="$home/data" --pid-file="$home/pid" --skip-networking \
+      --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite --max-allowed-packet=256M 2>"$home/log" &
+    server=$!
+    trap 'kill "$server"; wait "$server" || true; rm --recursive "$home"' EXIT
+    until mariadb-admin "$socket" --user=root ping >/dev/null 2>&1; do
+      kill -0 "$server" || { cat "$home/log"; exit 1; }
+      sleep 1
+    done
+    bash "${0%/*}/$script" "$folder" "$socket"
+  wait-for-database.sh: |
+    #!/bin/bash
+    # Waits until MariaDB accepts a connection. Where NetworkPolicies are enforced, a new pod's connections are refused until the
+    # network plugin has learned its address. Prints nothing on success, because the CLI parses the logs of these pods.
+    #
+    #   wait-for-database.sh OPTION...      OPTION: of the MariaDB client; CONNECT_DEADLINE_SECONDS defaults to 120
+    set -euo pipefail
+    deadline=${CONNECT_DEADLINE_SECONDS:-120}
+    # Unreachable or unknown host, connection closed by the proxy (also during the TLS handshake), too many connections, Galera node
+    # not ready, shutdown in progress. https://mariadb.com/kb/en/mariadb-error-code-reference/
+    transient='ERROR (2002|2003|2005|2006|2013|2026|1040|1047|1053)\b'
+
+    address=localhost
+    for option in "$@"; do
+      [[ $option != --host=* ]] || address=${option#--host=}:3306
+    done
+
+    until error=$(mariadb "$@" --connect-timeout=5 -e "SELECT 1" 2>&1 >/dev/null </dev/null); do
+      if [[ ! $error =~ $transient ]]; then
+        echo "Cannot log in to MariaDB at $address: $error" >&2
+        exit 1
+      fi
+      if ((SECONDS >= deadline)); then
+        echo "Cannot connect to MariaDB at $address after $deadline s: $error" >&2
+        echo "  remedy: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
+        exit 1
+      fi
+      sleep 1
+    done
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: backup
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: backup
+    app.kubernetes.io/part-of: genestack
+  name: backup-direct-restore-programs-8691259c37e7
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-0e23ecc190fa
+apiVersion: v1
+data:
+  advance-counters.sh: |
+    #!/bin/bash
+    # Raises the AUTO_INCREMENT counters of the databases *_restored above every id that was issued before the restore. Ids outlive
+    # their rows: Nova derives libvirt's domain names from them.
+    #
+    #   advance-counters.sh OPTION...      OPTION: of MariaDB's clients, to reach the server
+    set -euo pipefail
+    server=("$@")
+    sql() { mariadb "${server[@]}" --batch --skip-column-names; }
+    # For rows that the services insert until the tables are swapped.
+    headroom=1000
+    # For rows since the backup, where the table that had them is lost: it is missing, or new and so behind the backup.
+    margin=1000000
+
+    # Columns without room for a margin get none.
+    statements=$(sql <<<"SELECT CONCAT('ALTER TABLE \`', restored.table_schema, '\`.\`', restored.table_name, '\` AUTO_INCREMENT = ',
+        GREATEST(restored.auto_increment, IFNULL(live.auto_increment, 0)) + CASE
+          WHEN id.data_type NOT IN ('int', 'bigint') THEN 0
+          WHEN id.data_type = 'int' AND restored.auto_increment > 2000000000 THEN 0
+          WHEN live.auto_increment >= restored.auto_increment THEN $headroom
+          ELSE $margin
+        END, ';')
+      FROM information_schema.tables restored
+      JOIN information_schema.columns id USING (table_schema, table_name)
+      LEFT JOIN information_schema.tables live
+        ON CONCAT(live.table_schema, '_restored') = restored.table_schema AND live.table_name = restored.table_name
+      WHERE restored.table_schema REGEXP '_restored$' AND id.extra LIKE '%auto_increment%'")
+    sql <<<"$statements"
+  backup_crypto.py: |
+    """Encrypts the files of a backup with GnuPG, and authenticates its manifest and log. All keys derive from BACKUP_KEY.
+
+    GnuPG rather than age, because the published OpenStack images have it. Format 1 used OpenSSL, and BACKUP_KEY itself for both.
+    """
+
+    import functools
+    import hashlib
+    import hmac
+    import os
+    import pathlib
+    import shutil
+    import subprocess
+    import sys
+    import tempfile
+    from typing import BinaryIO
+
+    from backup_store import CHUNK
+
+    # How files of `openssl enc` begin.
+    OPENSSL_MAGIC = b"Salted__"
+    NO_GPG = "the image of the backup pods has no gpg\n  remedy: rebuild it with `genestack images push`, or add gpg to it"
+
+
+    @functools.cache
+    def derived_key(purpose: str) -> bytes:
+        """scrypt makes each guess at a weak key expensive."""
+        return hashlib.scrypt(os.environb[b"BACKUP_KEY"], salt=f"genestack {purpose}".encode(), n=2**14, r=8, p=1, dklen=32)
+
+
+    def warnings() -> list[str]:
+        """What weakens new backups. Refusing them would be worse: every update waits for one."""
+        short = "the encryption key has fewer than 32 characters\n  remedy: replace it, and keep the old one for older backups"
+        return [
+            *([short] if len(os.environb[b"BACKUP_KEY"]) < 32 else []),
+            *([] if shutil.which("gpg") else [f"encrypting with OpenSSL, because {NO_GPG}"]),
+        ]
+
+
+    def encrypt(source: pathlib.Path, result: pathlib.Path) -> None:
+        """Deletes the source."""
+        if shutil.which("gpg"):
+            # The passphrase is stretched already, and a day's log has thousands of parts. The dump is compressed already.
+            gpg(source, result, "--symmetric", "--cipher-algo=AES256", "--s2k-count=65536", "--compress-algo=none")
+        else:
+            openssl(source, result, "-e")
+        source.unlink()
+
+
+    def decrypt(source: pathlib.Path, result: pathlib.Path) -> None:
+        """Deletes the source, which the caller must have authenticated."""
+        with source.open("rb") as file:
+            is_openssl = file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
+        if is_openssl:
+            openssl(source, result, "-d")
+        elif shutil.which("gpg"):
+            gpg(source, result, "--decrypt")
+        else:
+            sys.exit(f"cannot decrypt the backup, because {NO_GPG}")
+        source.unlink()
+
+
+    def gpg(source: pathlib.Path, result: pathlib.Path, *options: str) -> None:
+        with tempfile.TemporaryDirectory() as home:
+            stateless = [f"--homedir={home}", "--no-keyring", "--no-autostart", "--no-symkey-cache", "--no-random-seed-file"]
+            command = ["gpg", "--batch", "--yes", "--quiet", *stateless, "--pinentry-mode=loopback", "--passphrase-fd=0"]
+            passphrase = derived_key("encryption").hex().encode()
+            subprocess.run([*command, "--output", result, *options, source], input=passphrase, check=True)
+
+
+    def openssl(source: pathlib.Path, result: pathlib.Path, direction: str) -> None:
+        command = ["openssl", "enc", direction, "-aes-256-ctr", "-pbkdf2", "-pass", "env:BACKUP_KEY"]
+        subprocess.run([*command, "-in", source, "-out", result], check=True)
+
+
+    def digest(source: BinaryIO) -> str:
+        found = hashlib.sha256()
+        while chunk := source.read(CHUNK):
+            found.update(chunk)
+        return found.hexdigest()
+
+
+    def file_digest(path: pathlib.Path) -> str:
+        with path.open("rb") as file:
+            return digest(file)
+
+
+    def seal(text: str, version: int = 2) -> str:
+        key = os.environb[b"BACKUP_KEY"] if version == 1 else derived_key("authentication")
+        return hmac.new(key, text.encode(), "sha256").hexdigest()
+
+
+    def key_id(version: int = 2) -> str:
+        return seal("key", version)[:12]
+  backup_fetch.py: |
+    """Selects a backup, and downloads, verifies and decrypts it for restore-databases.sh."""
+
+    import bisect
+    import json
+    import pathlib
+    import sys
+
+    import backup_keys
+    import backup_log
+    import backup_manifest
+    from backup_crypto import decrypt, file_digest
+    from backup_keys import Data
+    from backup_manifest import Damaged, Unreadable
+    from backup_store import backups, configuration, download
+
+    Manifests = dict[str, dict | Unreadable]
+    # A backup, and the parts of its log to replay.
+    Choice = tuple[str, list[str]]
+
+
+    def fetch(asked: str, folder: str, *services: str) -> None:
+        work = pathlib.Path(folder)
+        point, log = choose(asked)
+        manifest = backup_manifest.read(point)
+        check_use(point, manifest, services)
+        for name, expected in manifest["files"].items():
+            download(backups(), f"{point}/{name}", work / name)
+            if file_digest(work / name) != expected:
+                raise Damaged(point, name)
+            decrypt(work / name, (work / name).with_suffix(""))
+        secrets = json.loads((work / "keys.json").read_text())
+        if log:
+            backup_log.fetch_parts(point, log, work)
+            (work / "log-end").write_text(asked)
+            secrets = with_logged_keys(secrets, backup_log.fetch_keys(point, work), asked)
+        if services:
+            prefixes = tuple(f"{service}-" for service in services)
+            secrets = {name: data for name, data in secrets.items() if name.startswith(prefixes)}
+        (work / "keys.json").write_text(json.dumps(secrets))
+        print(f"{point}: is what was written{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
+
+
+    def choose(asked: str) -> Choice:
+        manifests = backup_manifest.read_all()
+        if asked in manifests:
+            return asked, []
+        # A backup taken before a restore holds the data that somebody wanted to replace.
+        logs = {
+            point: backup_log.parts(point) if manifest["why"] == backup_manifest.FOLLOWED else []
+            for point, manifest in manifests.items()
+            if backup_manifest.is_own(manifest) and not manifest["why"].startswith(backup_manifest.BEFORE_RESTORE)
+        }
+        if asked == "latest":
+            return choose_latest(manifests, logs)
+        for point, log in reversed(logs.items()):
+            times = [backup_log.time_of(part) for part in log]
+            if log and point <= asked <= times[-1]:
+                # The replay stops within the last part.
+                return point, log[: bisect.bisect_left(times, asked) + 1]
+        known = ", ".join(point for point, manifest in manifests.items() if backup_manifest.is_own(manifest))
+        sys.exit(f"there is no restore point {asked}\n  remedy: choose one of {known or 'none: there are none'}")
+
+
+    def choose_latest(manifests: Manifests, logs: dict[str, list[str]]) -> Choice:
+        if not logs:
+            # Most likely the key or the domain is wrong, which the checks of that backup report.
+            others = [point for point, manifest in manifests.items() if not backup_manifest.is_own(manifest)]
+            if others:
+                return others[-1], []
+            sys.exit("there is no restore point yet\n  remedy: genestack backup")
+        end, point = max((backup_log.time_of(log[-1]) if log else point, point) for point, log in logs.items())
+        for name, manifest in manifests.items():
+            # Falling back silently would lose more data than the user expects.
+            if name > end and isinstance(manifest, Damaged):
+                sys.exit(f"{manifest}\n  remedy: restore {end}, the latest readable state, or take a new backup")
+        return point, logs[point]
+
+
+    def with_logged_keys(dumped: dict[str, Data], logged: list[tuple[str, dict[str, Data]]], asked: str) -> dict[str, Data]:
+        """Prefers the keys of the requested moment. Later ones are added, because a change is noticed some seconds late."""
+        secrets = dict(dumped)
+        for time, changed in logged:
+            for name, data in changed.items():
+                known = secrets.get(name, {})
+                secrets[name] = backup_keys.merge(name, data, known) if time <= asked else backup_keys.merge(name, known, data)
+        return secrets
+
+
+    def check_use(point: str, manifest: dict, services: tuple[str, ...]) -> None:
+        """Refuses data that this cloud cannot use."""
+        cloud, today = configuration()["cloud"], configuration()["releases"]
+        if manifest["cloud"] != cloud:
+            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, if this cloud is to be that one"
+            sys.exit(f"restore point {point} is of the cloud {manifest['cloud']}, and this is {cloud}\n  remedy: {remedy}")
+        missing = [service for service in services if service not in manifest["databases"]]
+        if missing:
+            sys.exit(f"restore point {point} has no database of {', '.join(missing)}\n  remedy: choose a newer one")
+        newer = [
+            f"genestack:{service}.release to {then}"
+            for service, then in manifest["releases"].items()
+            if service in today and (not services or service in services) and then > today[service]
+        ]
+        if newer:
+            sys.exit(f"restore point {point} has tables of newer releases\n  remedy: set {', '.join(newer)}")
+  backup_follow.py: |
+    """Uploads the dumps and log parts that follow-databases.sh writes.
+
+    Nothing is discarded after a failure, and the progress is kept on disk, so the log survives an outage of the store and a restart of
+    this container. A log continues until the dump of the next one is in the store.
+    """
+
+    import concurrent.futures
+    import contextlib
+    import os
+    import pathlib
+    import shutil
+    import sys
+    import time
+    from collections.abc import Iterator
+
+    import backup_keys
+    import backup_log
+    import backup_manifest
+    import backup_save
+    import backup_store
+
+    INTERVAL_SECONDS = 10
+    # In the folder of a dump: the name of its backup, once that is in the store.
+    POINT = "point"
+
+
+    @contextlib.contextmanager
+    def retried_later(action: str) -> Iterator[None]:
+        try:
+            yield
+        except Exception as error:  # noqa: BLE001 - a restart would not help, and readiness reports the failure
+            print(f"Cannot {action}, will retry: {error}", file=sys.stderr, flush=True)
+
+
+    def upload_dump(copy: pathlib.Path) -> None:
+        with retried_later("upload the dump"):
+            point = backup_save.save(copy, backup_manifest.FOLLOWED)
+            (copy / f"{POINT}.partial").write_text(point)
+            (copy / f"{POINT}.partial").replace(copy / POINT)
+            (copy / "databases.sql.zst.enc").unlink()
+
+
+    class Follower:
+        def __init__(self, folder: pathlib.Path) -> None:
+            self.folder = folder
+            # A dump takes minutes to upload, and the current log must not wait for it.
+            self.uploader = concurrent.futures.ThreadPoolExecutor(1)
+            self.upload: concurrent.futures.Future | None = None
+            self.logged_keys: dict[str, dict[str, backup_keys.Data]] = {}
+
+        def step(self) -> None:
+            is_idle = self.upload is None or self.upload.done()
+            copies = sorted(self.folder.glob("*Z"))
+            stored = [copy for copy in copies if (copy / POINT).exists()]
+            if is_idle and copies and copies[-1] not in stored:
+                self.upload = self.uploader.submit(upload_dump, copies[-1])
+            for copy in stored:
+                self.upload_log(copy)
+            if is_idle:
+                # Deleting its folder ends a log in follow-databases.sh.
+                for copy in set(copies) - {*copies[-1:], *stored[-1:]}:
+                    shutil.rmtree(copy)
+
+        def upload_log(self, copy: pathlib.Path) -> None:
+            point = (copy / POINT).read_text()
+            read_at = (copy / "read").stat().st_mtime
+            try:
+                secrets = backup_keys.read_secrets()
+                if secrets != self.logged_keys.get(point):
+                    backup_log.upload_keys(point, secrets, copy)
+                    self.logged_keys[point] = secrets
+            finally:
+                # Keys rarely change, so the parts are worth saving while the Kubernetes API is down.
+                backup_log.upload_parts(point, copy)
+            # The readiness probe checks the age of this file.
+            saved = self.folder / "saved"
+            if read_at > saved.stat().st_mtime:
+                os.utime(saved, (read_at, read_at))
+
+
+    def follow(folder: str) -> None:
+        # boto3 cannot create clients in several threads at once.
+        backup_store.backups()
+        backup_store.logs()
+        follower = Follower(pathlib.Path(folder))
+        while True:
+            with retried_later("upload the log"):
+                follower.step()
+            time.sleep(INTERVAL_SECONDS)
+  backup_keys.py: |
+    """Reads and restores the Secrets with the keys that decrypt data in the databases."""
+
+    import base64
+    import re
+    import sys
+    import time
+    import urllib.error
+
+    import keys
+    from backup_store import configuration
+
+    # The data of a Secret, base64-encoded as in the Kubernetes API.
+    Data = dict[str, str]
+
+    TOKEN_KEYS = "keystone-fernet-keys"
+    KEK_LINE = re.compile(r"^kek\s*[=:]\s*(\S+)", re.MULTILINE)
+
+
+    def read_secrets() -> dict[str, Data]:
+        return {name: data for name in configuration()["keys"] if (data := read_secret(name).get("data"))}
+
+
+    def origin() -> str | None:
+        """The UID of one of the Secrets. It differs between clusters that run the same cloud."""
+        uids = (read_secret(name).get("metadata", {}).get("uid") for name in configuration()["keys"])
+        return next(filter(None, uids), None)
+
+
+    def read_secret(name: str) -> dict:
+        """Empty if the Secret does not exist."""
+        try:
+            return keys.call(name)
+        except urllib.error.HTTPError as error:
+            if error.code != 404:
+                raise
+            return {}
+
+
+    def merge(name: str, restored: Data, other: Data) -> Data:
+        """Keys that decrypt the restored data, and also data written with `other` where a service accepts several keys."""
+        if not restored or not other:
+            return restored or other
+        if name == "keystone-credential-keys":
+            return merge_repositories(restored, other)
+        merged = {**other, **restored}
+        if name == "barbican-kek" and "kek.conf" in restored and "kek.conf" in other:
+            merged["kek.conf"] = merge_keks(restored["kek.conf"], other["kek.conf"])
+        return merged
+
+
+    def merge_repositories(restored: Data, other: Data) -> Data:
+        """Keeps the staged and primary keys of `other`. The next rotation re-encrypts all credentials and drops the surplus."""
+        missing = [restored[number] for number in sorted(restored, key=int) if restored[number] not in other.values()]
+        if not missing:
+            return other
+        staged, *active = (other[number] for number in sorted(other, key=int))
+        return {str(number): key for number, key in enumerate([staged, *missing, *active])}
+
+
+    def merge_keks(restored: str, other: str) -> str:
+        """The restored keys come last: Barbican 2025.1 tries every `kek` line, but 2024.1 reads only the last."""
+        text, other_text = (base64.b64decode(value).decode() for value in (restored, other))
+        first = KEK_LINE.search(text)
+        if not first:
+            return restored
+        added = "".join(f"kek = {kek}\n" for kek in KEK_LINE.findall(other_text) if kek not in KEK_LINE.findall(text))
+        return base64.b64encode(f"{text[: first.start()]}{added}{text[first.start() :]}".encode()).decode()
+
+
+    def restore(secrets: dict[str, Data]) -> None:
+        for name in configuration()["keys"]:
+            if name not in secrets:
+                continue
+            found, _ = wait_for_secret(name)
+            current = found.get("data") or {}
+            # No database holds tokens, and those in use need the current keys.
+            if name == TOKEN_KEYS and current:
+                continue
+            merged = merge(name, secrets[name], current)
+            if merged != current:
+                keys.call(name, keys.patch_of(found, {key: base64.b64decode(value) for key, value in merged.items()}))
+            print(f"{name}: has the keys of the backup")
+
+
+    def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
+        """In a new cluster, the Secrets are created while the restore runs."""
+        for _ in range(300):
+            try:
+                return keys.read(name)
+            except urllib.error.HTTPError as error:
+                if error.code != 404:
+                    raise
+            time.sleep(1)
+        sys.exit(f"there is no Secret {name}")
+  backup_log.py: |
+    """Stores the log of a backup: the changes to the databases and keys since its dump.
+
+        POINT/NUMBER-TIME-SEAL              a part of the binary log, which is complete up to TIME
+        keys-POINT/TIME-MICROSECONDS-SEAL   all keys, when a change was noticed at TIME
+    """
+
+    import json
+    import pathlib
+    import shutil
+    import time
+
+    from backup_crypto import decrypt, encrypt, file_digest, seal
+    from backup_keys import Data
+    from backup_manifest import TIME, Damaged
+    from backup_store import download, logs
+
+
+    def seal_of(name: str, encrypted: pathlib.Path, version: int = 2) -> str:
+        return seal(f"{name} {file_digest(encrypted)}", version)[:32]
+
+
+    def upload(name: str, encrypted: pathlib.Path) -> None:
+        logs().write(f"{name}-{seal_of(name, encrypted)}", encrypted)
+        encrypted.unlink()
+
+
+    def upload_parts(point: str, folder: pathlib.Path) -> None:
+        """A part stays on disk encrypted until it is uploaded, so a retry writes the same object."""
+        for part in sorted(folder.glob("[0-9]*.sql.zst")):
+            encrypt(part, folder / part.name.replace(".sql.zst", ".enc"))
+        for encrypted in sorted(folder.glob("[0-9]*.enc")):
+            upload(f"{point}/{encrypted.stem}", encrypted)
+
+
+    def upload_keys(point: str, secrets: dict[str, Data], work: pathlib.Path) -> None:
+        plain, encrypted = work / "new-keys", work / "new-keys.enc"
+        plain.write_text(json.dumps(secrets))
+        encrypt(plain, encrypted)
+        # Changes within one second must sort by time too.
+        seconds, microseconds = divmod(time.time_ns() // 1000, 1_000_000)
+        upload(f"keys-{point}/{time.strftime(TIME, time.gmtime(seconds))}-{microseconds:06}", encrypted)
+
+
+    def parts(point: str) -> list[str]:
+        return sorted(logs().files(point))
+
+
+    def time_of(part: str) -> str:
+        return part.split("-")[1]
+
+
+    def fetch_file(point: str, file: str, description: str, work: pathlib.Path) -> pathlib.Path:
+        encrypted, plain = work / "part.enc", work / "part"
+        download(logs(), file, encrypted)
+        name, _, written = file.rpartition("-")
+        if all(seal_of(name, encrypted, version) != written for version in (2, 1)):
+            raise Damaged(point, description)
+        decrypt(encrypted, plain)
+        return plain
+
+
+    def fetch_parts(point: str, files: list[str], work: pathlib.Path) -> None:
+        """Into one file: zstd reads concatenated frames."""
+        with (work / "log.sql.zst").open("wb") as result:
+            for number, file in enumerate(files, 1):
+                description = f"part {number} of its log"
+                if not file.startswith(f"{point}/{number:06}-"):
+                    raise Damaged(point, description)
+                with fetch_file(point, file, description, work).open("rb") as part:
+                    shutil.copyfileobj(part, result)
+
+
+    def fetch_keys(point: str, work: pathlib.Path) -> list[tuple[str, dict[str, Data]]]:
+        """Each time with the keys of that time, oldest first."""
+        return [
+            (file.split("/")[1].split("-")[0], json.loads(fetch_file(point, file, "a key in its log", work).read_text()))
+            for file in sorted(logs().files(f"keys-{point}"))
+        ]
+
+
+    def delete(point: str) -> None:
+        logs().delete_folder(point)
+        logs().delete_folder(f"keys-{point}")
+  backup_manifest.py: |
+    """Reads and writes point.json, which describes a backup. It is written last: a folder without it is an unfinished backup."""
+
+    import hmac
+    import json
+    import pathlib
+
+    from backup_crypto import key_id, seal
+    from backup_store import backups, configuration
+
+    MANIFEST = "point.json"
+    # The format of a backup's name.
+    TIME = "%Y%m%dT%H%M%SZ"
+    # Reasons for a backup. Stored manifests hold these texts.
+    FOLLOWED = "to begin the log"
+    BEFORE_RESTORE = "before the restore"
+
+
+    class Unreadable(Exception):
+        remedy: str
+
+
+    class Damaged(Unreadable):
+        def __init__(self, point: str, file: str) -> None:
+            super().__init__(f"restore point {point} is damaged: {file} is not what was written")
+            self.remedy = "choose another one"
+
+
+    class OtherKey(Unreadable):
+        def __init__(self, point: str) -> None:
+            super().__init__(f"restore point {point} was encrypted with another key")
+            self.remedy = f"put the key that it was made with into the Secret {configuration()['keySecret']}"
+
+
+    def seal_of(manifest: dict) -> str:
+        return seal(json.dumps(manifest, sort_keys=True), format_of(manifest))
+
+
+    def format_of(manifest: dict) -> int:
+        return manifest.get("format", 1)
+
+
+    def write(point: str, manifest: dict, work: pathlib.Path) -> None:
+        keyed = {**manifest, "format": 2, "name": point, "key": key_id()}
+        (work / MANIFEST).write_text(json.dumps({**keyed, "seal": seal_of(keyed)}))
+        backups().write(f"{point}/{MANIFEST}", work / MANIFEST)
+
+
+    def read(point: str) -> dict:
+        with backups().open(f"{point}/{MANIFEST}") as file:
+            content = file.read()
+        try:
+            manifest = json.loads(content)
+            written, key = manifest.pop("seal"), manifest["key"]
+            is_authentic = hmac.compare_digest(written, seal_of(manifest))
+        except (ValueError, KeyError, TypeError, AttributeError):
+            raise Damaged(point, MANIFEST) from None
+        if key != key_id(format_of(manifest)):
+            raise OtherKey(point)
+        # Under a later name, an old backup would pass for the latest. Format 1 does not record the name.
+        if not is_authentic or manifest.get("name", point) != point:
+            raise Damaged(point, MANIFEST)
+        return manifest
+
+
+    def finished() -> list[str]:
+        """The names of all backups in the store, oldest first."""
+        return sorted(file.split("/")[0] for file in backups().files() if file.endswith(f"/{MANIFEST}"))
+
+
+    def read_all() -> dict[str, dict | Unreadable]:
+        """By name, oldest first."""
+        manifests: dict[str, dict | Unreadable] = {}
+        for point in finished():
+            try:
+                manifests[point] = read(point)
+            except Unreadable as error:
+                manifests[point] = error
+        return manifests
+
+
+    def is_own(manifest: dict | Unreadable) -> bool:
+        """Clouds that share a bucket differ in their domain or their key."""
+        return isinstance(manifest, dict) and manifest["cloud"] == configuration()["cloud"]
+  backup_releases.py: |
+    """Records the release of each service's schema. During an update, the configuration is ahead of the databases.
+
+    Every cloud writes a record of its own, because clouds may share a bucket. A cloud that is alone reads the common record, which
+    earlier versions of this program also keep current, for example after a rollback to one of them.
+    """
+
+    import json
+    import pathlib
+
+    from backup_crypto import seal
+    from backup_store import backups, configuration
+
+    FOLDER = "tables"
+    COMMON = f"{FOLDER}/releases.json"
+
+
+    def own_record() -> str:
+        return f"{FOLDER}/releases-{seal('cloud ' + configuration()['cloud'])[:12]}.json"
+
+
+    def read() -> dict[str, str]:
+        records = {file for file in backups().files(FOLDER) if file.endswith(".json")}
+        is_shared = bool(records - {COMMON, own_record()})
+        record = own_record() if is_shared and own_record() in records else COMMON
+        if record not in records:
+            return configuration()["releases"]
+        with backups().open(record) as file:
+            return json.load(file)
+
+
+    def write(work: pathlib.Path) -> None:
+        file = work / "releases.json"
+        file.write_text(json.dumps(configuration()["releases"]))
+        for record in (own_record(), COMMON):
+            backups().write(record, file)
+  backup_retention.py: |
+    """Deletes the expired backups of this cloud, and what interrupted backups left behind a day or more ago."""
+
+    import calendar
+    import sys
+    import time
+
+    import backup_log
+    import backup_manifest
+    from backup_store import backups, remedy_for
+
+
+    def prune(keep_points: int, keep_days: int) -> None:
+        """A failure is only a warning, because the credentials may not be allowed to delete."""
+        try:
+            for point in expired(keep_points, keep_days):
+                # The manifest goes first, so that an interruption leaves an unfinished backup rather than a damaged one.
+                backups().delete(f"{point}/{backup_manifest.MANIFEST}")
+                backup_log.delete(point)
+                backups().delete_folder(point)
+                print(f"{point}: deleted")
+        except Exception as error:
+            if not remedy_for(error):
+                raise
+            remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
+            print(f"Warning: cannot delete expired backups: {error}\n  remedy: {remedy}", file=sys.stderr)
+
+
+    def expired(keep_points: int, keep_days: int) -> list[str]:
+        folders = {file.split("/")[0] for file in backups().files()}
+        manifests = backup_manifest.read_all()
+        own = [point for point, manifest in manifests.items() if backup_manifest.is_own(manifest)]
+        old = [point for point in own[:-keep_points] if is_older(point, keep_days)]
+        return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
+
+
+    def is_older(point: str, days: int) -> bool:
+        try:
+            created = calendar.timegm(time.strptime(point, backup_manifest.TIME))
+        except ValueError:
+            return False  # The folder is not a backup.
+        return time.time() - created > days * 86400
+  backup_retry.py: |
+    """Retries the connections of backup pods until a deadline: CONNECT_DEADLINE_SECONDS, by default 120.
+
+    Where NetworkPolicies are enforced, a new pod's connections are refused until the network plugin has learned its address.
+    Nothing is printed while retrying, because the CLI parses the logs of backup pods.
+    """
+
+    import os
+    import socket
+    import ssl
+    import sys
+    import time
+    import urllib.error
+    import urllib.parse
+    from collections.abc import Callable
+    from typing import TypeVar
+
+    Result = TypeVar("Result")
+
+
+    def retry(request: Callable[[], Result], peer: str, is_transient: Callable[[Exception], bool]) -> Result:
+        seconds = int(os.environ.get("CONNECT_DEADLINE_SECONDS", "120"))
+        deadline = time.monotonic() + seconds
+        while True:
+            try:
+                return request()
+            except Exception as error:
+                if not is_transient(error):
+                    raise
+                if time.monotonic() >= deadline:
+                    remedy = "check that it is running and that no NetworkPolicy or firewall blocks the connection"
+                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  remedy: {remedy}")
+            time.sleep(1)
+
+
+    def is_unreachable(error: Exception) -> bool:
+        """An HTTP status or an untrusted certificate is an answer, which waiting does not change."""
+        cause = error.reason if isinstance(error, urllib.error.URLError) else error
+        return isinstance(cause, OSError) and not isinstance(cause, ssl.SSLCertVerificationError)
+
+
+    def memcached(address: str) -> socket.socket:
+        host, port = address.rsplit(":", 1)
+        return retry(lambda: socket.create_connection((host, int(port)), timeout=30), f"memcached at {address}", is_unreachable)
+
+
+    def object_store(endpoint: str, request: Callable[[], Result]) -> Result:
+        # Only the image that is used with an object store has botocore.
+        from botocore import exceptions
+
+        url = urllib.parse.urlsplit(endpoint)
+        address = f"{url.hostname}:{url.port or (80 if url.scheme == 'http' else 443)}"
+        transient = (exceptions.EndpointConnectionError, exceptions.ConnectTimeoutError, exceptions.ConnectionClosedError)
+        return retry(request, f"the object store at {address}", lambda error: isinstance(error, transient))
+  backup_save.py: |
+    """Uploads what dump-databases.sh has written, together with the keys, as a backup."""
+
+    import contextlib
+    import json
+    import pathlib
+    import sys
+    import time
+
+    import backup_crypto
+    import backup_keys
+    import backup_manifest
+    import backup_releases
+    from backup_crypto import digest, file_digest
+    from backup_store import backups, configuration
+
+
+    def save(work: pathlib.Path, why: str) -> str | None:
+        """Returns the name of the backup. Can be called again after a failure."""
+        listing = work / "databases.tsv"
+        databases = read_table(listing)
+        if not databases:
+            print("there are no databases yet, and nothing to save")
+            return None
+        secrets = backup_keys.read_secrets()
+        (work / "keys.json").write_text(json.dumps(secrets))
+        files = {f"{name}.enc": encrypt(work / name) for name in ["databases.sql.zst", "keys.json"]}
+        manifest = {
+            "cloud": configuration()["cloud"],
+            "why": why,
+            "releases": backup_releases.read(),
+            "databases": {name: int(size) for name, size in databases.items()},
+            "schemas": read_table(work / "schemas.tsv"),
+            "origin": backup_keys.origin(),
+            "files": files,
+        }
+        # The listing is written just before the dump takes its snapshot.
+        point = reserve_name(int(listing.stat().st_mtime))
+        try:
+            for name, expected in files.items():
+                upload(point, work / name, expected)
+            backup_manifest.write(point, manifest, work)
+        except BaseException:
+            # If this fails too, retention deletes the leftovers a day later.
+            with contextlib.suppress(Exception):
+                backups().delete_folder(point)
+            raise
+        size = sum((work / name).stat().st_size for name in files)
+        print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
+        for warning in backup_crypto.warnings():
+            print(f"Warning: {warning}", file=sys.stderr)
+        return point
+
+
+    def read_table(file: pathlib.Path) -> dict[str, str]:
+        return dict(line.split("\t") for line in file.read_text().splitlines())
+
+
+    def encrypt(file: pathlib.Path) -> str:
+        """Returns the digest of the encrypted file, which an earlier attempt may have written."""
+        encrypted = file.with_name(f"{file.name}.enc")
+        if file.exists():
+            backup_crypto.encrypt(file, encrypted)
+        return file_digest(encrypted)
+
+
+    def reserve_name(seconds: int) -> str:
+        while not backups().reserve(name := time.strftime(backup_manifest.TIME, time.gmtime(seconds))):
+            seconds += 1
+        return name
+
+
+    def upload(point: str, file: pathlib.Path, expected: str) -> None:
+        backups().write(f"{point}/{file.name}", file)
+        with backups().open(f"{point}/{file.name}") as stored:
+            if digest(stored) != expected:
+                raise backup_manifest.Damaged(point, file.name)
+  backup_store.py: |
+    """The volume or S3 bucket that holds the backups. File names have the form FOLDER/FILE."""
+
+    import errno
+    import functools
+    import json
+    import os
+    import pathlib
+    import secrets
+    import shutil
+    import urllib.error
+    from typing import BinaryIO
+
+    import backup_retry
+
+    CONFIGURATION = "/etc/backup/backup.json"
+    CHUNK = 1 << 20
+
+
+    class Volume:
+        def __init__(self, path: str) -> None:
+            self.path = pathlib.Path(path)
+
+        def files(self, folder: str = "") -> list[str]:
+            return [str(file.relative_to(self.path)) for file in self.path.glob(f"{folder or '*'}/*")]
+
+        def reserve(self, folder: str) -> bool:
+            """Whether the folder is new, and now belongs to the caller."""
+            try:
+                (self.path / folder).mkdir(parents=True)
+            except FileExistsError:
+                return False
+            return True
+
+        def write(self, name: str, source: pathlib.Path) -> None:
+            target = self.path / name
+            target.parent.mkdir(parents=True, exist_ok=True)
+            partial = target.with_name(f"{target.name}.partial")
+            with source.open("rb") as read, partial.open("wb") as written:
+                shutil.copyfileobj(read, written, CHUNK)
+                written.flush()
+                os.fsync(written.fileno())
+            partial.replace(target)
+
+        def open(self, name: str) -> BinaryIO:
+            return (self.path / name).open("rb")
+
+        def delete(self, name: str) -> None:
+            (self.path / name).unlink(missing_ok=True)
+
+        def delete_folder(self, folder: str) -> None:
+            if (self.path / folder).exists():
+                shutil.rmtree(self.path / folder)
+
+
+    class Bucket:
+        def __init__(self, target: dict[str, str], prefix: str) -> None:
+            import boto3
+            import botocore.config
+
+            # Most stores have no DNS record per bucket.
+            settings = botocore.config.Config(s3={"addressing_style": "path"}, connect_timeout=20)
+            ca = target["ca"] if os.path.exists(target["ca"]) else None
+            self.client = boto3.client("s3", endpoint_url=target["endpoint"], config=settings, verify=ca)
+            self.bucket = target["bucket"]
+            self.prefix = f"{prefix}/"
+            backup_retry.object_store(
+                target["endpoint"], lambda: self.client.list_objects(Bucket=self.bucket, Prefix=self.prefix, MaxKeys=1)
+            )
+
+        def files(self, folder: str = "") -> list[str]:
+            prefix = f"{self.prefix}{folder}/" if folder else self.prefix
+            pages = self.client.get_paginator("list_objects").paginate(Bucket=self.bucket, Prefix=prefix)
+            return [entry["Key"].removeprefix(self.prefix) for page in pages for entry in page.get("Contents", [])]
+
+        def reserve(self, folder: str) -> bool:
+            """Not every store has conditional writes. Of two clouds that race for a name, at least one sees the other's marker."""
+            if self.files(folder):
+                return False
+            marker = f"{folder}/reserved-{secrets.token_hex(8)}"
+            self.client.put_object(Bucket=self.bucket, Key=self.prefix + marker, Body=b"")
+            return set(self.files(folder)) <= {marker}
+
+        def write(self, name: str, source: pathlib.Path) -> None:
+            self.client.upload_file(str(source), self.bucket, self.prefix + name)
+
+        def open(self, name: str) -> BinaryIO:
+            return self.client.get_object(Bucket=self.bucket, Key=self.prefix + name)["Body"]
+
+        def delete(self, name: str) -> None:
+            self.client.delete_object(Bucket=self.bucket, Key=self.prefix + name)
+
+        def delete_folder(self, folder: str) -> None:
+            # botocore 1.36 and later send DeleteObjects without Content-MD5, which some stores reject.
+            for name in self.files(folder):
+                self.delete(name)
+
+
+    Store = Volume | Bucket
+
+
+    @functools.cache
+    def configuration() -> dict:
+        return json.loads(pathlib.Path(CONFIGURATION).read_text())
+
+
+    @functools.cache
+    def backups() -> Store:
+        target = configuration()["target"]
+        return Bucket(target, "restore-points") if "bucket" in target else Volume(target["path"])
+
+
+    @functools.cache
+    def logs() -> Store:
+        """Separate from the backups, which are fewer and listed more often."""
+        target = configuration()["target"]
+        return Bucket(target, "restore-logs") if "bucket" in target else Volume(f"{target['path']}/log")
+
+
+    def download(store: Store, name: str, target: pathlib.Path) -> None:
+        with store.open(name) as source, target.open("wb") as result:
+            shutil.copyfileobj(source, result, CHUNK)
+
+
+    def remedy_for(error: Exception) -> str | None:
+        """None unless the error comes from the store."""
+        if getattr(error, "errno", None) == errno.ENOSPC:
+            return "set genestack:backup.target to a larger size; or keep fewer, with genestack:backup.keep"
+        if "CERTIFICATE_VERIFY_FAILED" in str(error) and type(error).__module__.startswith("botocore."):
+            return "add the store's CA certificate as ca.crt to the Secret of genestack:backup.target"
+        is_file_error = isinstance(error, OSError) and not isinstance(error, urllib.error.URLError)
+        if is_file_error or type(error).__module__.startswith(("boto3.", "botocore.")):
+            return "check genestack:backup.target, and its Secret"
+        return None
+  dump-databases.sh: |
+    #!/bin/bash
+    # Writes all databases of the cloud into a folder, as they were at one moment, and beside them their names, sizes and
+    # schema versions.
+    #
+    #   dump-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server
+    set -euo pipefail
+    folder=$1 server=("${@:2}")
+    bash "${0%/*}/wait-for-database.sh" "${server[@]}"
+    sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
+    own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
+      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+    # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
+    databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
+      WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
+
+    tables() {
+      sql "$databases" && bash "${0%/*}/schema-versions.sh" "${server[@]}" | tee "$folder/schemas.tsv"
+    }
+
+    dump() {
+      # The backup is named after this file's modification time.
+      sql "SELECT table_schema, SUM(data_length + index_length) FROM information_schema.tables
+        WHERE $own GROUP BY table_schema" >"$folder/databases.tsv"
+      # The restores that have finished (see restore-state.sh). Either table may be missing.
+      pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
+      sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" >"$folder/restores" 2>/dev/null || true
+      [ -s "$folder/databases.tsv" ] || exit 0
+      listed=$(sql "$databases")
+      readarray -t names <<<"$listed"
+
+      # In one transaction, which holds nobody up. Servers of a cluster refuse locks.
+      options=(--single-transaction --skip-add-locks --no-tablespaces)
+      # Since 11.8 the default loads each table in one transaction, which Galera rejects above wsrep_max_ws_size.
+      options+=(--skip-no-autocommit)
+      # In a comment, where the server's log of changes goes on.
+      [ "$(sql "SELECT @@log_bin")" = 0 ] || options+=(--master-data=2)
+      mariadb-dump "${server[@]}" "${options[@]}" --databases "${names[@]}" |
+        zstd --quiet --force -o "$folder/databases.sql.zst"
+    }
+
+    # The transaction keeps rows as they were, and not tables: one that an update changes meanwhile is written as it is later, and the
+    # log would change it once more.
+    # Such a change can also make the dump fail, so a failure counts only if the schema stayed the same.
+    known=none status=0
     while true; do
       current=$(tables)
       [ "$current" != "$known" ] || exit "$status"
@@ -3031,6 +4977,31 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  schema-versions.sh: |
+    #!/bin/bash
+    # Prints each database with tables, a tab, and a checksum of its Alembic revisions, columns, indexes and constraints. The revisions
+    # alone would miss a migration that was killed, because MariaDB commits each schema change at once.
+    #
+    #   schema-versions.sh OPTION...      OPTION: of MariaDB's clients, to reach the server
+    set -euo pipefail
+    server=("$@")
+    bash "${0%/*}/wait-for-database.sh" "${server[@]}"
+    sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
+    own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
+      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+
+    # Found by their column, because some services rename the table alembic_version or have several.
+    revisions=$(sql "SELECT CONCAT('UNION ALL SELECT ''', table_schema, ''', CRC32(version_num) FROM \`', table_schema, '\`.\`', table_name, '\`')
+      FROM information_schema.columns WHERE $own AND column_name = 'version_num'")
+    sql "SELECT table_schema, SUM(checksum) FROM (
+        SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, column_name, column_type, is_nullable, column_default)) AS checksum
+          FROM information_schema.columns WHERE $own
+        UNION ALL SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, index_name, seq_in_index, column_name, non_unique))
+          FROM information_schema.statistics WHERE $own
+        UNION ALL SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, constraint_name, column_name))
+          FROM information_schema.key_column_usage WHERE $own
+        $revisions
+      ) AS parts GROUP BY table_schema ORDER BY table_schema"
   scratch-server.sh: |
     #!/bin/bash
     # Runs another script of this folder against an empty MariaDB server without networking, and deletes the server afterwards.
@@ -3123,7 +5094,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-c4d5b50df95e
+  name: backup-drill-programs-0e23ecc190fa
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4
@@ -3386,6 +5357,20 @@ metadata:
   name: backup-before
   namespace: openstack
 ---
+# kubernetes:core/v1:ServiceAccount backups-chart/ServiceAccount/openstack/backup-direct-restore
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: direct-restore
+    app.kubernetes.io/instance: backup
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: backup
+    app.kubernetes.io/part-of: genestack
+  name: backup-direct-restore
+  namespace: openstack
+---
 # kubernetes:core/v1:ServiceAccount backups-chart/ServiceAccount/openstack/backup-key
 apiVersion: v1
 automountServiceAccountToken: false
@@ -3476,6 +5461,33 @@ spec:
   podSelector:
     matchLabels:
       app.kubernetes.io/component: before
+      app.kubernetes.io/instance: backup
+      app.kubernetes.io/name: backup
+  policyTypes:
+    - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy backups-chart/NetworkPolicy/openstack/backup-direct-restore-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: direct-restore
+    app.kubernetes.io/instance: backup
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: backup
+    app.kubernetes.io/part-of: genestack
+  name: backup-direct-restore-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: direct-restore
       app.kubernetes.io/instance: backup
       app.kubernetes.io/name: backup
   policyTypes:
@@ -3585,6 +5597,32 @@ rules:
     verbs:
       - get
 ---
+# kubernetes:rbac.authorization.k8s.io/v1:Role backups-chart/Role/openstack/backup-direct-restore
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: direct-restore
+    app.kubernetes.io/instance: backup
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: backup
+    app.kubernetes.io/part-of: genestack
+  name: backup-direct-restore
+  namespace: openstack
+rules:
+  - apiGroups:
+      - ""
+    resourceNames:
+      - keystone-fernet-keys
+      - keystone-credential-keys
+      - barbican-kek
+      - heat-encryption
+    resources:
+      - secrets
+    verbs:
+      - get
+      - patch
+---
 # kubernetes:rbac.authorization.k8s.io/v1:Role backups-chart/Role/openstack/backup-key
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -3652,6 +5690,27 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: backup-before
+    namespace: openstack
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding backups-chart/RoleBinding/openstack/backup-direct-restore
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: direct-restore
+    app.kubernetes.io/instance: backup
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: backup
+    app.kubernetes.io/part-of: genestack
+  name: backup-direct-restore
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: backup-direct-restore
+subjects:
+  - kind: ServiceAccount
+    name: backup-direct-restore
     namespace: openstack
 ---
 # kubernetes:rbac.authorization.k8s.io/v1:RoleBinding backups-chart/RoleBinding/openstack/backup-key

@@ -8,6 +8,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
   name: barbican-api
   namespace: openstack
 spec:

@@ -369,6 +369,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
   name: cinder-backup
   namespace: openstack
 spec:
@@ -613,6 +614,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
   name: cinder-scheduler
   namespace: openstack
 spec:
@@ -811,6 +813,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
   name: cinder-volume-files
   namespace: openstack
 spec:

@@ -508,6 +508,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
   name: heat-engine
   namespace: openstack
 spec:

@@ -8,6 +8,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
   name: nova-compute
   namespace: openstack
 spec:
@@ -1594,6 +1595,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
   name: nova-conductor
   namespace: openstack
 spec:
@@ -1924,6 +1926,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
   name: nova-scheduler
   namespace: openstack
 spec:

@@ -367,6 +367,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
   name: cinder-scheduler
   namespace: openstack
 spec:

@@ -180,6 +180,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
   name: neutron-api
   namespace: openstack
 spec:

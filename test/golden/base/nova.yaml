@@ -8,6 +8,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
   name: nova-compute
   namespace: openstack
 spec:
@@ -1668,6 +1669,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
   name: nova-conductor
   namespace: openstack
 spec:
@@ -1998,6 +2000,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
   name: nova-scheduler
   namespace: openstack
 spec:

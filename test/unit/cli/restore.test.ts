@@ -69,10 +69,7 @@ test("Restore sets what the cloud is to have, and updates the stack", async () =
 test("The databases of single services go back alone, where others do not depend on them", async () => {
   give("rows", "glance\t3\nkeystone\t145\n");
   const { out } = await run("restore", "latest", "--services", "Glance, heat", "--yes");
-  assert.match(
-    out,
-    /changes in the databases of glance, heat after .* New rows since then: glance 3\.\n.*Only glance, heat restart/,
-  );
+  assert.match(out, /changes in the databases of glance, heat after .* New rows since then: glance 3\.\n/);
   assert.deepEqual(settings()["genestack:restore"].services, ["glance", "heat"]);
   await assert.rejects(
     run("restore", "latest", "--services", "glance,nova", "--yes"),

@@ -75,6 +75,18 @@ for (const [name, result, jobs, expected] of [
     assert.deepEqual([restored(), settings()["genestack:neutron"]], [expected, undefined]);
   });
 
+for (const [name, jobs, version, expected] of [
+  ["changed the schema, although its Job was deleted", [old], "2", beforeUpgrade.name],
+  ["left the schema as it was, although no Job says so", [], "1", undefined],
+] as const)
+  test(`The databases decide where an upgrade ${name}`, async () => {
+    afterUpgrade("failed", [...jobs]);
+    giveLines({ ...beforeUpgrade, schemas: { neutron: "1", nova: "5" } });
+    give("versions", `neutron\t${version}\nnova\t6\n`);
+    await run("rollback", "1", "--yes");
+    assert.equal(restored(), expected);
+  });
+
 test("Data stays where the older release reads the same schema", async () => {
   afterUpgrade("succeeded", [job("glance", "2025.1", done)], { ...base, glance: { release: "2025.1" } });
   assert.match((await run("rollback", "1", "--yes")).out, /data stays as it is/);

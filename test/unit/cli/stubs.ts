@@ -79,11 +79,15 @@ const kubectl = `case "$*" in
   "config current-context"*) echo dfw ;;
   "get namespaces"*) cat identity ;;
   "get deployments"*) cat workloads ;;
+  *backup-direct-restore*) cat template ;;
+  "get statefulsets"*) echo statefulset.apps/nova-conductor ;;
+  "get pods"*"--output=json") echo '{"items": []}' ;;
   "get cronjob"*) cat cronjob ;;
   "get jobs"*) cat jobs ;;
-  create*) case "$(tee -a calls)" in *count-rows*) echo job.batch/rows ;; *) echo job.batch/backup-by-hand-1 ;; esac ;;
+  create*) case "$(tee -a calls)" in *count-rows*) echo job.batch/rows ;; *schema-versions*) echo job.batch/versions ;; *) echo job.batch/backup-by-hand-1 ;; esac ;;
   *"--output=json") cat status ;;
   *job.batch/rows*--all-containers*) cat rows ;;
+  *job.batch/versions*--all-containers*) cat versions ;;
   logs*) cat logs ;;
 esac`;
 
@@ -115,6 +119,8 @@ export function useStubs(): void {
     const answers = {
       calls: "",
       rows: "",
+      versions: "",
+      template: "",
       up: "",
       identity: "cluster-1 namespace-1",
       workloads: "deployment.apps/keystone-api",

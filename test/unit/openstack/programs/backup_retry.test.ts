@@ -35,7 +35,7 @@ describe("A backup pod", { skip }, () => {
   test("retries refused connections to the Kubernetes API", async () => {
     for (const statement of [
       'keys.fill("backup-key", "key", "{hex}")',
-      'assert backup_keys.read_secret("backup-key")["key"]',
+      'assert backup_keys.read_secret("backup-key")["data"]["key"]',
       'assert backup_keys.wait_for_secret("backup-key")[1]["key"]',
     ]) {
       const { code, stdout, stderr } = await runInPod(statement, 2);

@@ -4,7 +4,7 @@ import { attempt, type RunResult } from "../../../../local/run";
 
 export const programs = resolve(__dirname, "../../../../components/openstack/programs");
 
-const missing = ["python3", "openssl"].filter((command) => spawnSync(command, ["version"]).error);
+const missing = ["python3", "openssl", "gpg"].filter((command) => spawnSync(command, ["--version"]).error);
 
 /** Why tests of Python programs are skipped, on a machine that `make up` has not prepared yet. */
 export const skip = missing.length > 0 ? `${missing.join(" and ")} not installed` : false;

@@ -64,6 +64,7 @@ async function createBackup(): Promise<string> {
   };
   writeFileSync(path("backup.json"), JSON.stringify(configuration));
   writeFileSync(path("databases.tsv"), "keystone\t1024\n");
+  writeFileSync(path("schemas.tsv"), "");
   await run("zstd", ["--quiet", "-o", path("databases.sql.zst")], { input: "USE `keystone`;\n" });
   const { code, stdout, stderr } = await execute([
     "image-python",

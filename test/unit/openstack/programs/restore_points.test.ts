@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -14,7 +15,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, afterEach, before, beforeEach, test } from "node:test";
 import fc from "fast-check";
+import { project } from "../../../../local/paths";
 import { run, type RunResult } from "../../../../local/run";
+import { releasedBackup } from "../../../fixtures/backups/released";
 import { programs, python, skip } from "./python";
 import { SecretServer } from "./secret-server";
 
@@ -35,6 +38,7 @@ beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "genestack-points-"));
   folders = { points: join(folder, "points"), work: join(folder, "work") };
   for (const one of Object.values(folders)) mkdirSync(one);
+  writeFileSync(join(folders.work, "schemas.tsv"), "keystone\t123\n");
   server.data = { "kek.conf": btoa("the key of all keys") };
 });
 afterEach(() => {
@@ -48,13 +52,14 @@ interface Options {
   env?: Record<string, string>;
   /** Whether nothing more fits into the volume. */
   full?: boolean;
+  withoutGpg?: boolean;
   /** Lines of Python that stand for a while of waiting; what they raise ends the program. */
   meanwhile?: string;
 }
 
 async function restorePoints(
   args: string[],
-  { env, full, meanwhile, ...configuration }: Options = {},
+  { env, full, withoutGpg, meanwhile, ...configuration }: Options = {},
 ): Promise<RunResult> {
   const file = join(folder, "backup.json");
   const all = {
@@ -73,6 +78,7 @@ async function restorePoints(
           "os.fsync = fsync",
         ]
       : []),
+    ...(withoutGpg ? ["import shutil", "shutil.which = lambda _: None"] : []),
     ...(meanwhile ? [`def sleep(_):\n${meanwhile.replace(/^/gm, "  ")}`, "time.sleep = sleep"] : []),
     `restore_points.main(*${JSON.stringify(args)})`,
   ];
@@ -85,8 +91,11 @@ async function restorePoints(
   });
 }
 
-async function save(env: Record<string, string> = {}): Promise<string> {
+/** Saves a dump that was taken some days ago. */
+async function save(env: Record<string, string> = {}, days = 0): Promise<string> {
+  const taken = new Date(Date.now() - days * 86_400_000);
   writeFileSync(join(folders.work, "databases.tsv"), "keystone\t1024\nnova_api\t4096\n");
+  utimesSync(join(folders.work, "databases.tsv"), taken, taken);
   writeFileSync(join(folders.work, "databases.sql.zst"), dump);
   const { code, stdout, stderr } = await restorePoints(["save", folders.work, "by hand"], { env });
   assert.equal(code, 0, stderr);
@@ -97,13 +106,6 @@ async function save(env: Record<string, string> = {}): Promise<string> {
 
 const fetchPoint = (point: string, options?: Options) =>
   restorePoints(["fetch", point, folders.work], options);
-
-/** Names a restore point as one of so many days ago. */
-async function age(point: string, days: number): Promise<string> {
-  const time = new Date(Date.now() - days * 86_400_000).toISOString().replace(/[-:]|\.\d+/g, "");
-  await run("mv", [join(folders.points, point), join(folders.points, time)]);
-  return time;
-}
 
 test("what was saved comes back, keys included", { skip }, async () => {
   const point = await save();
@@ -149,16 +151,67 @@ test("the latest is not what was saved for the sake of a restore", { skip }, asy
   assert.equal((await fetchPoint("latest")).stdout, `${name}: is what was written\n`);
 });
 
-test("files can be read with openssl alone, and say nothing without the key", { skip }, async () => {
-  const point = await save();
-  const file = join(folders.points, point, "databases.sql.zst.enc");
-  assert.ok(!readFileSync(file).includes("CREATE"));
-  const options = ["enc", "-d", "-aes-256-ctr", "-pbkdf2", "-pass", "pass:the operator's", "-in", file];
-  assert.equal(await run("openssl", options), dump.toString());
+test("the commands of the manual read a backup, which says nothing without the key", { skip }, async () => {
+  const backup = join(folders.points, await save());
+  assert.ok(!readFileSync(join(backup, "databases.sql.zst.enc")).includes("CREATE"));
+  const manual = readFileSync(join(project, "docs/backups.md"), "utf8");
+  const [commands] = /^passphrase\(\) [^]*?^decrypt\(\) .*/m.exec(manual)!;
+  writeFileSync(join(backup, "KEY"), "the operator's");
+  const script = `${commands}\ndecrypt databases.sql.zst.enc`;
+  assert.equal(
+    await run("sh", ["-euc", script], { cwd: backup, env: { GNUPGHOME: folder } }),
+    dump.toString(),
+  );
 });
 
+test("an old backup under a later name is not taken for the latest", { skip }, async () => {
+  const [old, latest] = [await save({}, 2), await save({}, 1)];
+  cpSync(join(folders.points, old), join(folders.points, "20991231T000000Z"), { recursive: true });
+  const { code, stderr } = await fetchPoint("latest");
+  assert.equal(code, 1);
+  assert.match(stderr, RegExp(`20991231T000000Z is damaged: .*\n  remedy: restore ${latest}`));
+});
+
+test("an image without gpg still takes backups, and says what it lacks", { skip }, async () => {
+  const point = await save();
+  writeFileSync(join(folders.work, "databases.sql.zst"), dump);
+  const saved = await restorePoints(["save", folders.work, "by hand"], { withoutGpg: true });
+  assert.match(saved.stderr, /fewer than 32 characters[^]*encrypting with OpenSSL/);
+  assert.equal((await fetchPoint("latest")).code, 0);
+  assert.deepEqual(readFileSync(join(folders.work, "databases.sql.zst")), dump);
+  assert.match((await fetchPoint(point, { withoutGpg: true })).stderr, /has no gpg\n {2}remedy: rebuild/);
+});
+
+test(
+  "a backup of 96358fd is listed beside new ones, and fetched with its log and keys",
+  { skip },
+  async () => {
+    cpSync(releasedBackup.folder, folders.points, { recursive: true });
+    const options = { env: { BACKUP_KEY: releasedBackup.key } };
+    const point = await save(options.env);
+    const listed = (await restorePoints(["list"], options)).stdout
+      .trim()
+      .split("\n")
+      .map((line) => JSON.parse(line));
+    assert.deepEqual(listed.map(({ name }) => name).sort(), [point, releasedBackup.name].sort());
+    const { until } = listed.find(({ name }) => name === releasedBackup.name);
+
+    const fetched = await fetchPoint(until, options);
+    assert.equal(fetched.code, 0, fetched.stderr);
+    for (const file of ["databases.sql.zst", "log.sql.zst"])
+      assert.equal(
+        readFileSync(join(folders.work, file)).readUInt32LE(),
+        0xfd2fb528,
+        `${file} is no zstd frame`,
+      );
+    server.data = {};
+    await restorePoints(["finish", folders.work]);
+    assert.deepEqual(server.data, kekFile("fixture"));
+  },
+);
+
 test("the list says of each what it is, the newest first", { skip }, async () => {
-  const old = await age(await save(), 1);
+  const old = await save({}, 1);
   const point = await save();
   const { stdout } = await restorePoints(["list"]);
   const points = stdout
@@ -169,7 +222,8 @@ test("the list says of each what it is, the newest first", { skip }, async () =>
     points.map(({ name }) => name),
     [point, old],
   );
-  const { cloud, why, databases } = points[0];
+  const { cloud, why, databases, schemas, origin } = points[0];
+  assert.deepEqual([schemas, origin], [{ keystone: "123" }, "uid-of-barbican-kek"]);
   assert.deepEqual(
     { cloud, why, databases, releases: points[0].releases },
     {
@@ -234,8 +288,8 @@ test("what this cloud cannot use is refused, with the way to use it", { skip }, 
 });
 
 test("old restore points go, but for the newest; so does what was never finished", { skip }, async () => {
-  const [oldest, old] = [await age(await save(), 40), await age(await save(), 30)];
-  const unfinished = await age(await save(), 2);
+  const [oldest, old] = [await save({}, 40), await save({}, 30)];
+  const unfinished = await save({}, 2);
   rmSync(join(folders.points, unfinished, "point.json"));
   mkdirSync(join(folders.points, "lost+found"));
   const keep = { KEEP_DAYS: "14" };
@@ -286,6 +340,7 @@ function writeCopy(name: string, parts: Record<string, string>): string {
   mkdirSync(copy);
   writeFileSync(join(copy, "databases.tsv"), "keystone\t1024\n");
   writeFileSync(join(copy, "databases.sql.zst"), dump);
+  writeFileSync(join(copy, "schemas.tsv"), "keystone\t123\n");
   writeFileSync(join(copy, "read"), "");
   writeFileSync(join(folders.work, "saved"), "");
   utimesSync(join(folders.work, "saved"), 0, 0);
@@ -413,10 +468,10 @@ test("a log ends only once the next dump is in the store", { skip }, async () =>
 });
 
 test("unreadable backups are listed as such, and hide no other", { skip }, async () => {
-  const cut = await age(await save(), 3);
+  const cut = await save({}, 3);
   writeFileSync(join(folders.points, cut, "point.json"), "{");
-  const foreign = await age(await save({ BACKUP_KEY: "another" }), 2);
-  const good = await age(await save(), 1);
+  const foreign = await save({ BACKUP_KEY: "another" }, 2);
+  const good = await save({}, 1);
   const { code, stdout } = await restorePoints(["list"]);
   const [first, ...others] = stdout
     .trim()
@@ -440,7 +495,7 @@ test("the backups of another domain are not offered", { skip }, async () => {
 });
 
 test("retention leaves the backups of another key", { skip }, async () => {
-  const foreign = await age(await save({ BACKUP_KEY: "another" }), 30);
+  const foreign = await save({ BACKUP_KEY: "another" }, 30);
   const own = await save({ KEEP_POINTS: "1", KEEP_DAYS: "0" });
   assert.deepEqual(readdirSync(folders.points).sort(), [foreign, own]);
 });

@@ -28,7 +28,7 @@ export class SecretServer {
       request.on("end", () => {
         const status =
           this.refuse(request) ?? (request.method === "PATCH" ? this.patch(JSON.parse(body)) : 200);
-        const metadata = { name, resourceVersion: `${this.version}` };
+        const metadata = { name, uid: `uid-of-${name}`, resourceVersion: `${this.version}` };
         response.writeHead(status).end(JSON.stringify({ metadata, data: this.data }));
         if (request.method === "GET") this.change();
       });

@@ -1,0 +1,109 @@
+import { messageOf, UserError } from "../../components/error";
+import { placeholder, type Restore, restoreName } from "../../components/openstack/backups/restore";
+import { run } from "../../local/run";
+import { Interrupted } from "../command";
+import { type CronJob, findCronJob, namespace, runJob } from "../jobs";
+import { listPods, refuseRunningRestore } from "../orphans/pods";
+import { interruptible } from "../update/interrupt";
+
+/* A restore without `pulumi up`, for a backup that has the work of all Jobs: it changes data, and nothing that the stack declares. */
+
+/** The CronJobs whose pods a direct restore runs. */
+export interface Templates {
+  backup: CronJob;
+  restore: CronJob;
+  /** Undefined without Neutron. */
+  ovnRepair?: CronJob;
+}
+
+/** Undefined in clouds that an earlier version deployed. */
+export async function findTemplates(): Promise<Templates | undefined> {
+  const names = ["backup-points", "backup-direct-restore", "neutron-ovn-repair"];
+  const [backup, restore, ovnRepair] = await Promise.all(names.map(findCronJob));
+  return backup && restore && { backup, restore, ovnRepair };
+}
+
+export async function restoreDirectly(templates: Templates, restore: Restore): Promise<void> {
+  refuseRunningRestore(await listPods());
+  await interruptible(async (signal) => {
+    console.error("Backing up the current data...");
+    console.log((await backUp(templates.backup, restore, signal)).trim());
+    try {
+      console.error("Restoring the databases...");
+      await load(templates.restore, restore, signal);
+      console.error("Restarting the workloads that hold state...");
+      const ovnRepair = restore.services ? undefined : templates.ovnRepair;
+      const results = await Promise.allSettled([
+        restart(restore.services),
+        ovnRepair && syncOvn(ovnRepair, signal),
+      ]);
+      for (const result of results) if (result.status === "rejected") throw result.reason;
+    } catch (error) {
+      throw new (signal.aborted ? Interrupted : UserError)("the restore did not finish", {
+        why: signal.aborted ? "it was interrupted" : messageOf(error),
+        remedy: `the data may already be replaced. To complete it, run \`${commandOf(restore)}\` again`,
+      });
+    }
+  });
+  console.log(`Restored ${restore.point}.`);
+}
+
+const commandOf = ({ point, services }: Restore): string =>
+  `genestack restore ${point}${services ? ` --services ${services.join()}` : ""}`;
+
+/** As the Job backup-before does, so that `latest` skips this backup. */
+const backUp = (template: CronJob, restore: Restore, signal: AbortSignal): Promise<string> =>
+  runJob(
+    template,
+    ({ containers: [container] }) => {
+      const [python, script, , folder] = container.command;
+      container.command = [python!, script!, "before", folder!, restoreName(restore)];
+    },
+    signal,
+  );
+
+function load(template: CronJob, restore: Restore, signal: AbortSignal): Promise<string> {
+  const words = new Map([
+    [placeholder.point, [restore.point]],
+    [restoreName(placeholder), [restoreName(restore)]],
+    [placeholder.services[0], restore.services ?? []],
+  ]);
+  return runJob(
+    template,
+    ({ initContainers = [] }) => {
+      for (const container of initContainers)
+        container.command = container.command.flatMap((word) => words.get(word) ?? word);
+    },
+    signal,
+  );
+}
+
+async function restart(services: string[] | undefined): Promise<void> {
+  const kubectl = (...args: string[]): Promise<string> =>
+    run("kubectl", [...args, `--namespace=${namespace}`]);
+  const labels = [
+    "genestack.io/stateful",
+    ...(services ? [`app.kubernetes.io/name in (${services.join()})`] : []),
+  ];
+  const found = await kubectl(
+    "get",
+    "statefulsets,daemonsets,deployments",
+    `--selector=${labels.join()}`,
+    "--output=name",
+  );
+  const workloads = found.split("\n").filter(Boolean);
+  if (workloads.length > 0) await kubectl("rollout", "restart", ...workloads);
+  // As long as an update waits for a DaemonSet.
+  for (const workload of workloads) await kubectl("rollout", "status", workload, "--timeout=45m");
+}
+
+/** Runs Neutron's sync without ovn_repair.py, which starts it only when networks are missing. */
+const syncOvn = (template: CronJob, signal: AbortSignal): Promise<string> =>
+  runJob(
+    template,
+    ({ containers: [{ command }] }) => {
+      // The interpreter, the script, and its argument.
+      command.splice(command.findIndex((word) => word.endsWith("/ovn_repair.py")) - 1, 3);
+    },
+    signal,
+  );

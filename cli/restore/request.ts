@@ -1,0 +1,75 @@
+import { parse } from "yaml";
+import type { KubeObject } from "../../components/chart/object";
+import {
+  jobsRestoreOf,
+  type Restore,
+  restoreName,
+  restoreOf,
+} from "../../components/openstack/backups/restore";
+import { serviceNames } from "../../settings/schema";
+import type { RestorePoint } from "../restore-points";
+import { restoreSetting, withSetting } from "../update/stack-file";
+import type { Target } from "../update/target";
+
+/** What to restore. */
+export interface Request {
+  /** A backup's name, a moment in its log, or `latest`. */
+  point: string;
+  /** Unknown where the cluster has no cloud yet. */
+  backup?: RestorePoint;
+  /** Default: all. */
+  services?: string[];
+}
+
+const compact = (time: string): string => time.replace(/[-:]|\.\d+/g, "");
+
+export const restoreNow = ({ point, services }: Request): Restore => ({
+  point,
+  at: compact(new Date().toISOString()),
+  services,
+});
+
+/** A stack file that requests a restore now. */
+export function withRestore(file: string, target: Target, request: Request): string {
+  const restore = restoreNow(request);
+  const undone = undoneServices(target, request);
+  if (!undone) return withSetting(file, restoreSetting, restore);
+  const name = restoreName(restore);
+  const previous: Restore | undefined = parse(file)?.config?.[restoreSetting];
+  const entries = serviceNames
+    .filter((service) => jobsOf(target, service).length > 0)
+    .map((service) => [service, undone.includes(service) ? name : jobsRestoreOf(previous, service)]);
+  return withSetting(file, restoreSetting, {
+    ...restore,
+    rerunJobs: { backup: name, ...Object.fromEntries(entries) },
+  });
+}
+
+/** The services whose Jobs must run again, because the backup lacks their work. Undefined where that is unknown. */
+export function undoneServices(target: Target, request: Request): string[] | undefined {
+  const { origin } = request.backup ?? {};
+  // Another cluster's backup has that cluster's passwords and schemas, however new it is.
+  if (!origin || !target.state?.objects.some(({ metadata }) => metadata.uid === origin)) return undefined;
+  const isRestored = (service: string): boolean => restoreOf(request, service) !== undefined;
+  return serviceNames.filter((service) => {
+    const jobs = jobsOf(target, service);
+    // Its migration also makes the DNS servers take the restored zones.
+    if (service === "designate" && isRestored(service)) return jobs.length > 0;
+    return (
+      (isRestored(service) || isRestored("keystone")) && jobs.some((job) => !isInBackup(job, request.point))
+    );
+  });
+}
+
+const jobsOf = ({ state }: Target, service: string): KubeObject[] =>
+  (state?.objects ?? []).filter((object) => object.kind === "Job" && labelOf(object, "name") === service);
+
+/** The synchronization of OVN belongs to a restore, and runs again with each one. */
+function isInBackup(job: KubeObject, moment: string): boolean {
+  if (labelOf(job, "component") === "ovn-sync") return true;
+  const completed: string | undefined = job.status?.completionTime;
+  return completed !== undefined && compact(completed) < moment;
+}
+
+const labelOf = ({ metadata }: KubeObject, label: string): string | undefined =>
+  metadata.labels?.[`app.kubernetes.io/${label}`];

@@ -1,0 +1,101 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { beforeEach, test } from "node:test";
+import type { BackupsArgs } from "../../../components/openstack/backups";
+import { backupValues } from "../../../components/openstack/backups/values";
+import { run } from "./run";
+import {
+  calls,
+  config,
+  give,
+  giveLines,
+  point,
+  stackFile,
+  state,
+  update,
+  useStubs,
+  writeStack,
+} from "./stubs";
+
+useStubs();
+
+const args = {
+  namespace: "openstack",
+  images: { mariadb: "mariadb", openstack: "openstack" },
+  keys: ["barbican-kek"],
+  target: { type: "volume", size: "1Gi" },
+  schedule: "15 1 * * *",
+  keep: { points: 1, days: 1 },
+  cache: { servers: ["cache:11211"] },
+} as BackupsArgs;
+const { cronJobs } = backupValues(args, { host: "database", port: 3306, reader: "reader", root: "root" });
+const { init, command, suspend } = cronJobs!["direct-restore"]!;
+const pod = { initContainers: Object.values(init!), containers: [{ command }] };
+
+beforeEach(() => {
+  give("template", { spec: { jobTemplate: { spec: { template: { spec: pod } } } } });
+  giveLines({ ...point, origin: "namespace-1" });
+});
+
+const restore = (...more: string[]) => run("restore", "latest", "--yes", ...more);
+const updates = () => calls().match(/^pulumi up/gm)?.length ?? 0;
+
+test("A backup of the unchanged stack is restored without an update, after a backup", async () => {
+  const file = readFileSync(stackFile(), "utf8");
+  assert.equal((await restore()).code, 0);
+  assert.deepEqual([updates(), readFileSync(stackFile(), "utf8"), suspend], [0, file, true]);
+  assert.match(
+    calls(),
+    /"before","[^"]+","(20261222T011500Z at \w+)"[^]*"fetch","20261222T011500Z","[^"]+"\].*"\1"\][^]*kubectl rollout restart statefulset/,
+  );
+  assert.doesNotMatch(calls(), /POINT|SERVICES/);
+});
+
+test("Single services are restored and restarted alone", async () => {
+  await restore("--services=glance,heat");
+  assert.equal(calls().match(/"glance","heat"\]/g)!.length, 2);
+  assert.match(calls(), /^kubectl get statefulsets.*name in \(glance,heat\)/m);
+});
+
+const labels = { "app.kubernetes.io/name": "nova" };
+const laterJob = {
+  urn: "job",
+  outputs: { kind: "Job", metadata: { labels }, status: { completionTime: "2027-01-01T00:00:00Z" } },
+};
+
+for (const [name, arrange] of Object.entries({
+  "a setting was added": () => writeStack({ ...config, region: "other" }),
+  "a setting was removed": () => give("history", [update({ ...config, region: "other" })]),
+  "the last update failed": () => give("history", [{ ...update(config), result: "failed" }]),
+  "a Job ran after the backup": () =>
+    give("state", {
+      deployment: { ...state.deployment, resources: [...state.deployment.resources, laterJob] },
+    }),
+  "another cluster took the backup": () => giveLines({ ...point, origin: "elsewhere" }),
+  "an earlier version deployed the cloud": () => give("template", ""),
+}))
+  test(`It takes an update if ${name}`, async () => {
+    arrange();
+    await restore();
+    assert.equal(updates(), 1);
+    assert.doesNotMatch(calls(), /rollout/);
+  });
+
+test("A pending operation counts only until a later update has succeeded", async () => {
+  give("history", [{ ...update(config), endTime: "2026-12-22T09:10:00.000Z" }]);
+  for (const [time, expected] of [
+    ["2026-12-22T09:10:00.4Z", 0],
+    ["2026-12-22T09:20:00Z", 1],
+  ] as const) {
+    give("state", { deployment: { ...state.deployment, manifest: { time }, pending_operations: [{}] } });
+    await restore();
+    assert.equal(updates(), expected);
+  }
+});
+
+test("Nothing is restored if the current data cannot be backed up", async () => {
+  give("status", { status: { conditions: [{ type: "Failed", status: "True" }] } });
+  await assert.rejects(restore(), /the Job has failed/);
+  assert.match(calls(), /"before"/);
+  assert.doesNotMatch(calls(), /"fetch"|rollout/);
+});
