@@ -84,7 +84,7 @@ function oneOrSeveral(before: number, after: number): Impossible[] {
       why: "a cluster keeps its data elsewhere in its volumes than a single server: it would start without any",
       remedy:
         `set genestack:database.replicas to ${before}, ` +
-        'or move the data as docs/operations.md says under "Change from one database server to several"',
+        "or move the data as described in docs/database.md",
     },
   ];
 }

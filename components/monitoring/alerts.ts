@@ -48,7 +48,7 @@ export const alerts = (brokers: number) =>
       seconds: 60,
       severity: "critical",
       summary: "{server} takes no connection, or is cut off from the other servers",
-      remedy: "kubectl logs -n openstack {server}; docs/operations.md, Database",
+      remedy: "kubectl logs -n openstack {server}; docs/database.md",
     },
     DatabaseConnectionsHigh: {
       expr: "mysql_global_status_threads_connected > 0.85 * mysql_global_variables_max_connections",

@@ -127,7 +127,7 @@ test("A server of a node that is lost is started on another one, and the node gi
 const running = async () =>
   (await run("ps", ["-eo", "comm="])).split("\n").filter((name) => name.startsWith("qemu-system")).length;
 
-test("A compute node is taken away, as docs/operations.md says, and leaves no rows behind", async () => {
+test("A compute node is taken away, as docs/compute.md says, and leaves no rows behind", async () => {
   const node = await hostOf("moved");
   await run("sh", ["-euc", removalOf(node)], { timeout: 900 });
   assert.notEqual(await hostOf("moved"), node);
@@ -148,10 +148,10 @@ test("A compute node is taken away, as docs/operations.md says, and leaves no ro
   assert.ok(await isUp(node));
 });
 
-const manual = () => readFileSync(join(project, "docs/operations.md"), "utf8");
+const manual = () => readFileSync(join(project, "docs/compute.md"), "utf8");
 
 /** The manual's commands for a node that goes. */
 function removalOf(node: string): string {
-  const [, commands] = /\*\*Take a compute node away\.\*\*.*?```sh\n(.*?)```/s.exec(manual())!;
+  const [, commands] = /## Remove a compute node\n.*?```sh\n(.*?)```/s.exec(manual())!;
   return commands!.replace(/^node=.*$/m, `node=${node}`);
 }
