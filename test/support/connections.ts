@@ -43,7 +43,7 @@ export function addressesOf(pod: RunsPods, objects: KubeObject[]): string[] {
     .filter((line) => !unused.some((option) => line.startsWith(option)));
   const text = [...commands, ...variables.map(({ value = "" }) => value), ...lines].join("\n");
   // Probes give the port as the next argument; a shorter number there is a count.
-  const found = [...text.matchAll(/([a-z0-9.-]+\.openstack\.svc)(?::| (?=\d{4}))(\d+)/g)];
+  const found = [...text.matchAll(/([a-z0-9.-]+\.openstack\.svc)(?::| (?=\d{4}))(\d+)\b/g)];
   return [...new Set(found.map(([, host, port]) => `${host}:${port}`))];
 }
 
