@@ -1,9 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KubeObject } from "../components/chart/object";
 import { UserError } from "../components/error";
-import { attempt, run } from "../local/run";
+import { attempt, run, type RunOptions } from "../local/run";
 
-export const namespace = "openstack";
+const namespace = "openstack";
+
+/** Runs kubectl in the cloud's namespace. */
+export const kubectl = (args: string[], options: RunOptions = {}): Promise<string> =>
+  run("kubectl", [...args, `--namespace=${namespace}`], { timeout: 60, ...options });
 
 export class JobFailed extends UserError {
   constructor(readonly output: string) {

@@ -20,6 +20,8 @@ export interface RunOptions {
   line?: (text: string) => void;
   /** Whether `interruptChildren` lets the command finish what it has begun. */
   finishes?: boolean;
+  /** Terminates the command. */
+  signal?: AbortSignal;
 }
 
 export interface RunResult {
@@ -49,6 +51,7 @@ export function attempt(command: string, args: string[], options: RunOptions = {
       env: { ...process.env, ...options.env },
       stdio: ["pipe", "pipe", "pipe"],
       detached: options.finishes,
+      signal: options.signal,
     });
     children.add(child);
     if (options.finishes) finishing.add(child);

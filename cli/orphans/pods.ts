@@ -46,13 +46,15 @@ export const mountPath = (pod: Pod, volume: string): string | undefined =>
     .find(({ name }) => name === componentOf(pod))
     ?.volumeMounts?.find(({ name }) => name === volume)?.mountPath;
 
-export const exec = (pod: Pod, command: string[], input?: string): Promise<string> =>
+export const exec = (pod: Pod, command: string[], input?: string, timeout = 300): Promise<string> =>
   run(
     "kubectl",
     ["exec", namespace, pod.metadata.name, `--container=${componentOf(pod)}`, "--stdin", "--", ...command],
-    { input, timeout: 300 },
+    { input, timeout },
   );
 
-/** Sends a script of this folder through stdin, so that it also runs in clouds that an earlier version deployed. */
+/** Scripts of this folder are sent through stdin, so that they also run in clouds that an earlier version deployed. */
+export const readScript = (script: string): string => readFileSync(join(__dirname, script), "utf8");
+
 export const runScript = (pod: Pod, script: string, ...args: string[]): Promise<string> =>
-  exec(pod, [python, "-", ...args], readFileSync(join(__dirname, script), "utf8"));
+  exec(pod, [python, "-", ...args], readScript(script));

@@ -1,8 +1,7 @@
 import { messageOf, UserError } from "../../components/error";
 import { placeholder, type Restore, restoreName } from "../../components/openstack/backups/restore";
-import { run } from "../../local/run";
 import { Interrupted } from "../command";
-import { type CronJob, findCronJob, namespace, runJob } from "../jobs";
+import { type CronJob, findCronJob, kubectl, runJob } from "../jobs";
 import { listPods, refuseRunningRestore } from "../orphans/pods";
 import { interruptible } from "../update/interrupt";
 
@@ -17,10 +16,10 @@ export interface Templates {
 }
 
 /** Undefined in clouds that an earlier version deployed. */
-export async function findTemplates(): Promise<Templates | undefined> {
-  const names = ["backup-points", "backup-direct-restore", "neutron-ovn-repair"];
-  const [backup, restore, ovnRepair] = await Promise.all(names.map(findCronJob));
-  return backup && restore && { backup, restore, ovnRepair };
+export async function findTemplates(backup: CronJob): Promise<Templates | undefined> {
+  const names = ["backup-direct-restore", "neutron-ovn-repair"];
+  const [restore, ovnRepair] = await Promise.all(names.map(findCronJob));
+  return restore && { backup, restore, ovnRepair };
 }
 
 export async function restoreDirectly(templates: Templates, restore: Restore): Promise<void> {
@@ -34,7 +33,7 @@ export async function restoreDirectly(templates: Templates, restore: Restore): P
       console.error("Restarting the workloads that hold state...");
       const ovnRepair = restore.services ? undefined : templates.ovnRepair;
       const results = await Promise.allSettled([
-        restart(restore.services),
+        restart(restore.services, signal),
         ovnRepair && syncOvn(ovnRepair, signal),
       ]);
       for (const result of results) if (result.status === "rejected") throw result.reason;
@@ -78,23 +77,18 @@ function load(template: CronJob, restore: Restore, signal: AbortSignal): Promise
   );
 }
 
-async function restart(services: string[] | undefined): Promise<void> {
-  const kubectl = (...args: string[]): Promise<string> =>
-    run("kubectl", [...args, `--namespace=${namespace}`]);
+async function restart(services: string[] | undefined, signal: AbortSignal): Promise<void> {
   const labels = [
     "genestack.io/stateful",
     ...(services ? [`app.kubernetes.io/name in (${services.join()})`] : []),
   ];
-  const found = await kubectl(
-    "get",
-    "statefulsets,daemonsets,deployments",
-    `--selector=${labels.join()}`,
-    "--output=name",
-  );
+  const kinds = "statefulsets,daemonsets,deployments";
+  const found = await kubectl(["get", kinds, `--selector=${labels.join()}`, "--output=name"]);
   const workloads = found.split("\n").filter(Boolean);
-  if (workloads.length > 0) await kubectl("rollout", "restart", ...workloads);
+  if (workloads.length > 0) await kubectl(["rollout", "restart", ...workloads]);
   // As long as an update waits for a DaemonSet.
-  for (const workload of workloads) await kubectl("rollout", "status", workload, "--timeout=45m");
+  for (const workload of workloads)
+    await kubectl(["rollout", "status", workload, "--timeout=45m"], { timeout: undefined, signal });
 }
 
 /** Runs Neutron's sync without ovn_repair.py, which starts it only when networks are missing. */

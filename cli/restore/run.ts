@@ -4,6 +4,7 @@ import { pointName, restorable } from "../../settings/backup";
 import { textOf } from "../backup";
 import { parse, UsageError } from "../command";
 import { settingsOf } from "../images/stack";
+import type { CronJob } from "../jobs";
 import { findSchedule, lossSince, noBackups, restorePoints, tryRestorePoint } from "../restore-points";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
@@ -32,11 +33,12 @@ export async function runRestore(args: string[]): Promise<number> {
   const services = values.services === undefined ? undefined : readServices(values.services);
   const target = await findTarget(await chooseStack(values.stack));
   if (target.moves) await announceMove(target, services);
-  const request = await announceRestore(target, asked, services);
+  const schedule = await findSchedule();
+  const request = await announceRestore(target, schedule, asked, services);
   if (!values.yes) requireTerminal("pass --yes");
   const allowsChanges = values["allow-changes"];
   const needsUpdate = allowsChanges || !isDeployed(target) || undoneServices(target, request)?.length !== 0;
-  const templates = needsUpdate ? undefined : await findTemplates();
+  const templates = needsUpdate || !schedule ? undefined : await findTemplates(schedule);
   if (templates) {
     if (!values.yes && !(await confirmChange("Restore", target))) return 1;
     await restoreDirectly(templates, restoreNow(request));
@@ -90,8 +92,12 @@ async function announceMove({ stack, context }: Target, services?: string[]): Pr
 }
 
 /** Says what the restore does, and chooses the backup. Without a cloud, the restore Job chooses it. */
-async function announceRestore({ context }: Target, asked: string, services?: string[]): Promise<Request> {
-  const schedule = await findSchedule();
+async function announceRestore(
+  { context }: Target,
+  schedule: CronJob | undefined,
+  asked: string,
+  services?: string[],
+): Promise<Request> {
   if (!schedule) {
     console.log(`Cluster "${context}" has no cloud yet. It will be deployed from the backup ${asked}.`);
     return { point: asked, services };

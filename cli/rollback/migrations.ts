@@ -1,13 +1,12 @@
 import type { KubeObject } from "../../components/chart/object";
 import { hasStarted, migrationSelector } from "../../components/preflight/tables";
-import { run } from "../../local/run";
-import { outcomeOf } from "../jobs";
+import { kubectl, outcomeOf } from "../jobs";
 
-const kubectl = (...args: string[]): Promise<string> =>
-  run("kubectl", [...args, "--namespace=openstack"], { timeout: 400 });
+/** Deleting waits for the pods to terminate. */
+const deletion = { timeout: 400 };
 
 export async function readMigrationJobs(): Promise<KubeObject[]> {
-  const json = await kubectl("get", "jobs", `--selector=${migrationSelector}`, "--output=json");
+  const json = await kubectl(["get", "jobs", `--selector=${migrationSelector}`, "--output=json"]);
   return (JSON.parse(json) as { items: KubeObject[] }).items;
 }
 
@@ -23,7 +22,7 @@ export async function suspendJobs(jobs: KubeObject[]): Promise<() => Promise<voi
     console.error(`Stopping the migration ${job.metadata.name}...`);
     await setSuspended(job, true);
     const pods = `--selector=batch.kubernetes.io/job-name=${job.metadata.name}`;
-    await kubectl("delete", "pods", pods, "--field-selector=status.phase!=Failed");
+    await kubectl(["delete", "pods", pods, "--field-selector=status.phase!=Failed"], deletion);
   }
   return async () => {
     for (const job of running) await setSuspended(job, job.spec.suspend === true);
@@ -31,9 +30,16 @@ export async function suspendJobs(jobs: KubeObject[]): Promise<() => Promise<voi
 }
 
 const setSuspended = ({ metadata }: KubeObject, suspend: boolean): Promise<string> =>
-  kubectl("patch", "job", metadata.name, "--type=merge", `--patch=${JSON.stringify({ spec: { suspend } })}`);
+  kubectl([
+    "patch",
+    "job",
+    metadata.name,
+    "--type=merge",
+    `--patch=${JSON.stringify({ spec: { suspend } })}`,
+  ]);
 
 /** Pulumi does not delete a Job that a killed update created. */
 export async function deleteJobs(jobs: KubeObject[]): Promise<void> {
-  for (const { metadata } of jobs) await kubectl("delete", "job", metadata.name, "--ignore-not-found");
+  for (const { metadata } of jobs)
+    await kubectl(["delete", "job", metadata.name, "--ignore-not-found"], deletion);
 }

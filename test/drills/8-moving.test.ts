@@ -127,7 +127,7 @@ test("A server of a node that is lost is started on another one, and the node gi
 const running = async () =>
   (await run("ps", ["-eo", "comm="])).split("\n").filter((name) => name.startsWith("qemu-system")).length;
 
-test("A compute node is taken away, as docs/compute.md says, and leaves no rows behind", async () => {
+test("A compute node is removed, as docs/compute.md says, and leaves no rows behind", async () => {
   const node = await hostOf("moved");
   await run("sh", ["-euc", removalOf(node)], { timeout: 900 });
   assert.notEqual(await hostOf("moved"), node);

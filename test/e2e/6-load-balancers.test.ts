@@ -4,6 +4,7 @@ import { run } from "../../local/run";
 import { defaultServices } from "../../settings/schema";
 import { kubectl, namespace, up } from "../support/cloud";
 import { as, createMember, deleteMember, type Member } from "../support/member";
+import { configure, genestack, keepStackFile, skipCheckpoints, takeBackup } from "../support/operator";
 import { answerFrom, balance, createWebServers, deleteWebServers } from "../support/web-servers";
 
 /* Octavia, which a cloud has where its settings name it: load balancers of a plain member. */
@@ -11,13 +12,18 @@ import { answerFrom, balance, createWebServers, deleteWebServers } from "../supp
 let lena: Member;
 let address: string;
 
+const putBack = keepStackFile();
+skipCheckpoints();
+
 before(async () => {
-  await up({ "genestack:services": [...defaultServices, "octavia"] });
+  configure({ services: [...defaultServices, "octavia"] });
+  await up();
   lena = await createMember("lena");
   await createWebServers(lena);
 });
 
 after(async () => {
+  putBack();
   await deleteWebServers(lena);
   await deleteMember(lena);
   await up();
@@ -36,18 +42,33 @@ test("It answers from one when the other is gone", async () => {
   await answerFrom(address, 180, "one", "two");
 });
 
+const deleteLoadBalancer = () =>
+  run("openstack", ["loadbalancer", "delete", "--cascade", "--wait", "web"], { env: lena.env, timeout: 300 });
+
+async function namesInOvn(): Promise<string> {
+  const nbctl = ["ovn-nbctl", "--no-leader-only", "--db=unix:/run/ovn/db.sock"];
+  const list = ["--bare", "--columns=name", "list", "Load_Balancer"];
+  return (await kubectl("exec", "-n", namespace, "ovn-nb-0", "--", ...nbctl, ...list)).trim();
+}
+
+test("A restore brings it back, and deletes a newer load balancer from OVN", async () => {
+  const { id } = await as(lena, "loadbalancer", "show", "web");
+  const backup = await takeBackup();
+  await deleteLoadBalancer();
+  await as(lena, "loadbalancer", "create", "--wait", "--name", "newer", "--vip-subnet-id", "sub");
+
+  await genestack("restore", backup, "--stack", "aio", "--yes");
+
+  assert.equal(await namesInOvn(), id);
+  await answerFrom(address, 180, "one", "two");
+});
+
 test("It is deleted without a trace", async () => {
-  await run("openstack", ["loadbalancer", "delete", "--cascade", "--wait", "web"], {
-    env: lena.env,
-    timeout: 300,
-  });
+  await deleteLoadBalancer();
   const ports = await as<{ Name: string }[]>(lena, "port", "list", "--network", "net");
   assert.deepEqual(
     ports.filter(({ Name }) => Name.startsWith("ovn-lb-")),
     [],
   );
-  const nbctl = ["ovn-nbctl", "--no-leader-only", "--db=unix:/run/ovn/db.sock"];
-  const list = ["--bare", "--columns=name", "list", "Load_Balancer"];
-  const known = await kubectl("exec", "-n", namespace, "ovn-nb-0", "--", ...nbctl, ...list);
-  assert.equal(known.trim(), "");
+  assert.equal(await namesInOvn(), "");
 });

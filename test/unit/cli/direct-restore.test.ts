@@ -99,3 +99,9 @@ test("Nothing is restored if the current data cannot be backed up", async () => 
   assert.match(calls(), /"before"/);
   assert.doesNotMatch(calls(), /"fetch"|rollout/);
 });
+
+test("SIGTERM ends the wait for the restarts, and says how to complete the restore", async () => {
+  give("rollout", `kill -TERM ${process.pid}; sleep 20 >/dev/null 2>&1; echo "rolled out" >>calls`);
+  await assert.rejects(restore(), /did not finish[^]*interrupted[^]*genestack restore 20261222T011500Z/);
+  assert.doesNotMatch(calls(), /rolled out/);
+});

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { syncLoadBalancers } from "../../../cli/orphans/load-balancers";
 
-/** Runs the sync against a stub of kubectl with one API pod, in which every command prints `output`. */
-async function sync(context: TestContext, service: string, output: string) {
+/** Runs the sync against a stub of kubectl with one API pod, in which `exec` runs `script`. */
+async function sync(context: TestContext, service: string, script: string) {
   const folder = mkdtempSync(join(tmpdir(), "genestack-load-balancers-"));
   const { PATH } = process.env;
   context.after(() => {
@@ -17,27 +17,29 @@ async function sync(context: TestContext, service: string, output: string) {
   const pods = JSON.stringify({
     items: [{ metadata: { name: "api", labels }, status: { phase: "Running" } }],
   });
-  const script = `echo "$*" >>${folder}/calls; if [ $1 = get ]; then echo '${pods}'; else printf '${output}'; fi`;
-  writeFileSync(join(folder, "kubectl"), `#!/bin/sh\n${script}`, { mode: 0o755 });
+  const kubectl = `#!/bin/sh\nif [ $1 = get ]; then echo '${pods}'; else ${script}; fi`;
+  writeFileSync(join(folder, "kubectl"), kubectl, { mode: 0o755 });
   process.env.PATH = `${folder}:${PATH}`;
+  const log = context.mock.method(console, "log", () => {});
   const error = context.mock.method(console, "error", () => {});
   await syncLoadBalancers();
-  return {
-    hasRun: /ovn-addresses\.sh \S+octavia-ovn-db-sync-util/.test(readFileSync(join(folder, "calls"), "utf8")),
-    warning: error.mock.calls.map((call) => call.arguments).join(),
-  };
+  const [stdout, stderr] = [log, error].map(({ mock }) => mock.calls.map((call) => call.arguments).join());
+  return { stdout, stderr };
 }
 
-test("The provider's utility runs in the API's pod", async (context) => {
-  assert.deepEqual(await sync(context, "octavia", "found"), { hasRun: true, warning: "" });
+test("The changes are reported without the provider's log", async (context) => {
+  const script = "echo INFO ovsdbapp; echo Recreated load balancer web in OVN.";
+  assert.deepEqual(await sync(context, "octavia", script), {
+    stdout: "Recreated load balancer web in OVN.",
+    stderr: "",
+  });
 });
 
-test("A release without the utility gets a warning", async (context) => {
-  const { hasRun, warning } = await sync(context, "octavia", "");
-  assert.equal(hasRun, false);
-  assert.match(warning, /before 2025\.1/);
+test("A failure is reported, and does not fail the restore", async (context) => {
+  const { stderr } = await sync(context, "octavia", "echo load balancer web: lb_create failed >&2; exit 1");
+  assert.match(stderr!, /^Cannot synchronize[^]*load balancer web: lb_create failed/);
 });
 
 test("A cloud without Octavia is left alone", async (context) => {
-  assert.deepEqual(await sync(context, "glance", "found"), { hasRun: false, warning: "" });
+  assert.deepEqual(await sync(context, "glance", "exit 1"), { stdout: "", stderr: "" });
 });

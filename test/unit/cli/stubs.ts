@@ -81,6 +81,7 @@ const kubectl = `case "$*" in
   "get deployments"*) cat workloads ;;
   *backup-direct-restore*) cat template ;;
   "get statefulsets"*) echo statefulset.apps/nova-conductor ;;
+  "rollout status"*) . ./rollout ;;
   "get pods"*"--output=json") echo '{"items": []}' ;;
   "get cronjob"*) cat cronjob ;;
   "get jobs"*) cat jobs ;;
@@ -122,6 +123,7 @@ export function useStubs(): void {
       versions: "",
       template: "",
       up: "",
+      rollout: "",
       identity: "cluster-1 namespace-1",
       workloads: "deployment.apps/keystone-api",
       cronjob: cronJob,
