@@ -6,16 +6,18 @@ CLUSTER_DOMAIN ?=
 LEVELS ?=
 export TESTS ?=
 export MINUTES ?=
+export PART ?=
+export VERBOSE ?=
 local := node --import tsx local/main.ts
 # Node.js reads it when it starts; local/authorities.ts writes it.
 export NODE_EXTRA_CA_CERTS := $(or $(wildcard $(CURDIR)/.genestack/authorities.crt),$(NODE_EXTRA_CA_CERTS))
 
-.PHONY: help up down destroy distclean status shell tools charts test lint test-unit test-golden test-clusters test-drills test-ha tempest load bench golden schema check
+.PHONY: help up down destroy distclean status shell tools charts test test-all lint test-unit test-golden test-clusters test-drills test-ha tempest load bench golden schema check
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 14
 
-up: node_modules/.ready ## start the local cluster and run pulumi up on it; STACK=aio, NODES=1 (3 for base), CLUSTER=local|current, CLUSTER_DOMAIN=cluster.local
+up: node_modules/.ready ## start the local cluster and run pulumi up on it; STACK=aio, NODES=1 (3 for base), CLUSTER=local|current, CLUSTER_DOMAIN=cluster.local, VERBOSE=1
 	@$(local) up --stack $(STACK) --cluster $(CLUSTER) $(if $(NODES),--nodes $(NODES)) $(if $(CLUSTER_DOMAIN),--cluster-domain="$(CLUSTER_DOMAIN)")
 
 down: node_modules/.ready ## stop the local cluster: no process, mount, interface or rule stays; the data does
@@ -41,8 +43,11 @@ tools: node_modules/.ready ## build the tools (pulumi, kubectl, helm) without st
 charts: node_modules/.ready ## put the operators' charts into charts/vendor
 	@$(local) charts
 
-test: node_modules/.ready ## linters, unit, services, plugins, golden, catalogue, conformance, end-to-end tests; LEVELS="unit golden" runs some, MINUTES=60 begins none later
+test: node_modules/.ready ## linters, unit tests, goldens, and a cloud with all services; or LEVELS="unit golden", or TESTS=<file or pattern>
 	@$(local) test $(LEVELS)
+
+test-all: node_modules/.ready ## every test that has not passed on this source yet; PART=2/16 runs one part, MINUTES=60 starts none later
+	@$(local) test-all
 
 lint: node_modules/.ready ## types, formatting, and linters on the files that are newer than they are
 	@$(local) test lint
@@ -74,7 +79,7 @@ bench: node_modules/.ready ## print the figures of this machine: times, objects,
 	@$(local) bench --stack $(STACK)
 
 golden: node_modules/.ready ## write test/golden anew, for review with git diff
-	@GOLDEN=write $(local) test golden
+	@GOLDEN=write TESTS=test/golden/stacks.test.ts $(local) test
 
 schema: node_modules/.ready ## write charts/openstack-service/values.schema.json from the types
 	@npm run --silent schema

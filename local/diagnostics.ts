@@ -23,6 +23,12 @@ export function errorsIn(output: string): string {
     .join("\n");
 }
 
+/** The end of a successful update's output: its warnings and its counts of resources, without those of its preview. */
+export function summaryIn(output: string): string {
+  const update = output.split(/^Updating \(.*\):?$/m).at(-1)!;
+  return /^(Diagnostics|Resources):\n[^]*/m.exec(update)?.[0].trimEnd() ?? "";
+}
+
 /** Lines by the messages that they belong to. */
 function messages(lines: string[]): string[] {
   return lines.join("\n").split(/\n(?= {4}(?:error|warning|info|debug): )/);

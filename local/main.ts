@@ -12,14 +12,15 @@ import { maximumNodes } from "./node/node";
 import { interruptChildren } from "./run";
 import { status } from "./status";
 import { testCloud } from "./tempest";
-import { test } from "./test";
+import { test, testAll } from "./test";
 import { prepareTools, up, type UpOptions } from "./up";
 
 const usage = `usage: node --import tsx local/main.ts COMMAND
   up [--stack aio|base] [--cluster local|current] [--nodes 1..${maximumNodes}] [--cluster-domain DOMAIN]
   down | destroy | distclean | status | tools | charts
   bench [--stack aio|base]
-  test [lint|unit|services|golden|plugins|catalogue|conformance|e2e|clusters ...]
+  test [lint|unit|services|golden|plugins|catalogue|conformance|e2e|clusters|drills|ha ...]
+  test-all
   load [--clients N] [--seconds N] [--services "keystone nova ..."] [--records N] [--stack aio|base]
   tempest [smoke|identity|image|compute|network|volume|REGEX ...]
 \`make help\` says what they do.`;
@@ -32,7 +33,8 @@ const commands: Record<string, (args: string[]) => unknown> = {
   status,
   tools: () => prepareTools(),
   charts: vendorCharts,
-  test: (args) => test(args, minutesOf(process.env.MINUTES)),
+  test: (args) => test(args, process.env.TESTS?.match(/\S+/g) ?? [], minutesOf(process.env.MINUTES)),
+  "test-all": () => testAll(process.env.PART || undefined, minutesOf(process.env.MINUTES)),
   tempest: (args) => testCloud(args.flatMap((arg) => arg.split(" ").filter(Boolean))),
   load: (args) => load(loadOptions(args)),
   bench: (args) => bench(stackOf(args), process.env.SERVICES?.match(/\w+/g) ?? []),

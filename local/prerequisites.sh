@@ -1,7 +1,7 @@
 #!/bin/sh
 # Debian packages for what is asked for: `tools`, a `node` of the local cluster, what builds Python `packages` that come
-# as source, what builds `images` or copies them to a `registry`, and the `browser`, the `bare-metal` machine and the
-# `registry-server` of the tests. Installs only what is missing.
+# as source, what builds `images` or copies them to a `registry`, the unit `tests`, and the `browser`, the `bare-metal`
+# machine and the `registry-server` of other tests. Installs only what is missing.
 set -eu
 
 packages="ca-certificates gpg python3-venv tar"
@@ -9,6 +9,7 @@ case $1 in
   node) packages="$packages conntrack containerd containernetworking-plugins docker-registry e2fsprogs iproute2 ipset iptables
 iputils-ping mmdebstrap nftables openssh-client openssl procps runc skopeo socat" ;;
   packages) packages="$packages gcc libc6-dev python3-dev" ;;
+  tests) packages="$packages haproxy openssl zstd" ;;
   browser) packages="$packages chromium-headless-shell fonts-liberation libnss3-tools" ;;
   bare-metal) packages="$packages curl qemu-system-x86" ;;
   images) packages="$packages mmdebstrap" ;;

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { UserError } from "../components/error";
 import { overlaid, overlayOf } from "../settings/overlay";
 import type { Settings } from "../settings/schema";
-import { errorsIn } from "./diagnostics";
+import { errorsIn, summaryIn } from "./diagnostics";
 import { watchImagePulls } from "./image-pulls";
 import { project, state } from "./paths";
 import { processId } from "./process-id";
@@ -166,7 +166,7 @@ export async function settingsFrom(json: string, overlay?: string): Promise<Sett
 const withoutCheckpoints = { PULUMI_SKIP_CHECKPOINTS: "true" };
 
 /**
- * `pulumi up` to the end, shown as it goes. A cloud that is there gets a preview first, which refuses what cannot be
+ * `pulumi up` to the end; VERBOSE=1 shows its output. A cloud that is there gets a preview first, which refuses what cannot be
  * changed before anything is.
  *
  * @param isTrial whether the cluster is there for this cloud alone
@@ -185,21 +185,24 @@ export async function updateStack(stack: Stack, isTrial = false): Promise<void> 
     withoutImage = failure;
     interruptChildren();
   });
+  const isVerbose = Boolean(process.env.VERBOSE);
   const result = await attempt("pulumi", args, {
     cwd: project,
     env,
-    inherit: true,
+    inherit: isVerbose,
     finishes: true,
     log,
   });
   endWatch();
-  if (result.code === 0) return rmSync(interrupted(stack), { force: true });
+  if (result.code === 0) {
+    if (!isVerbose) console.log(summaryIn(result.stdout));
+    return rmSync(interrupted(stack), { force: true });
+  }
   if (withoutImage)
     throw new UserError(`pulumi up --stack ${stack.name} was ended: a pod has no image`, {
       why: withoutImage,
       remedy: "mend the image's name, the registry or the log-in to it, and run make up again",
     });
-  // Again, as the last thing that one reads: other messages and a summary stand below them.
   const errors = errorsIn(result.stdout) || result.stderr.trim();
   throw new UserError(`pulumi up --stack ${stack.name} failed`, {
     why: `\n${errors}`,

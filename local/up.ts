@@ -19,7 +19,7 @@ import { leastNodes, type Node, nodeCount, nodesOf, nodesToStart } from "./node/
 import { refuseOwnLibvirt, refuseUnmetNeeds } from "./node-features";
 import { project } from "./paths";
 import { preflight } from "./preflight";
-import { duration } from "./progress";
+import { duration, step } from "./progress";
 import { run } from "./run";
 import { prepareStack, stackOutputs, stackSettings, updateStack } from "./stack";
 import { installTools } from "./tools";
@@ -64,8 +64,7 @@ export function up(options: UpOptions): Promise<void> {
     const stack = { name: options.stack, env };
     const wasFake = local && hasServers(settings) && (await hasFakeDriver(env));
     if (wasFake) await leaveFakeDriver(nodes, env);
-    console.log(`  pulumi up --stack ${stack.name}`);
-    await updateStack(stack, local);
+    await step(`pulumi up --stack ${stack.name}`, () => updateStack(stack, local));
     if (wasFake) await renewOpenvswitch(env);
     const outputs = await stackOutputs(stack);
     await trustCloud(env);

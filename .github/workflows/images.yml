@@ -20,9 +20,9 @@ jobs:
       - run: cli/genestack images push "ghcr.io/$GITHUB_REPOSITORY_OWNER/genestack" --all
       - run: |
           mkdir contents
-          cli/genestack images build --all > images
-          while read -r image archive; do
+          cli/genestack images build --all > built
+          while read -r image _; do
             cli/genestack images contents "$image" > "contents/$(echo "$image" | tr : -).spdx.json"
-          done < images
+          done < built
       - uses: softprops/action-gh-release@v2
         with: { files: contents/* }

@@ -32,6 +32,8 @@ def read_load_balancer(lb_id: str) -> data_models.LoadBalancer:
     lb.listeners = [data_models.Listener.from_dict(listener) for listener in lb.listeners or []]
     lb.pools = [data_models.Pool.from_dict(pool) for pool in lb.pools or []]
     for pool in lb.pools:
+        # Listeners name their default pool. With both references the provider appends the pool twice, and forwards nothing.
+        pool.listener_id = None
         pool.members = [data_models.Member.from_dict(member) for member in pool.members or []]
         pool.healthmonitor = data_models.HealthMonitor.from_dict(pool.healthmonitor) if pool.healthmonitor else None
     return lb
@@ -95,7 +97,12 @@ def repair(provider: driver.OvnProviderDriver, lb_id: str, rows: list[Any]) -> N
         return
     delete_rows(northbound, rows)
     if not hasattr(provider, "do_sync"):
-        recreate(provider, lb)
+        try:
+            recreate(provider, lb)
+        except Exception:
+            # So that the next run does not take a partial load balancer for a complete one.
+            delete_rows(northbound, read_rows(northbound)[lb_id])
+            raise
     print(f"Recreated load balancer {lb_id} in OVN.")
 
 
@@ -113,7 +120,7 @@ def main() -> None:
     for lb_id in (lb_id for lb_id, status in statuses.items() if status == "ACTIVE"):
         try:
             repair(provider, lb_id, rows[lb_id])
-        except Exception as error:  # One failure must not keep the others down.
+        except Exception as error:  # noqa: BLE001 - one failure must not keep the others down.
             failures.append(f"load balancer {lb_id}: {error}")
     if hasattr(provider, "do_sync"):
         provider.do_sync(provider="ovn")

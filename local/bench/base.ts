@@ -30,7 +30,7 @@ export async function measureBase(figures: Figures): Promise<void> {
   } finally {
     delete process.env.GENESTACK_OVERLAY;
   }
-  await test(["ha"]);
+  await test(["ha"], []);
   console.log(`\n${drillTable(keptResults()).join("\n")}`);
 }
 

@@ -2,8 +2,8 @@ import { alignedTable } from "../table";
 import type { FirstCall, Load, Measured } from "./generator";
 import { type PodState, restartsSince } from "./pods";
 
-/** Milliseconds that no request may take: the 120 s that it may be queued, and 5 s for the response. */
-const longest = 125_000;
+/** Milliseconds that no request may take: the 240 s that it may be queued, and 5 s for the response. */
+const longest = 245_000;
 
 /** The value that half of the others do not exceed; undefined where there are none. */
 export function median(values: number[]): number | undefined {

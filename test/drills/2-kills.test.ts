@@ -1,25 +1,12 @@
+// @spoils
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import fc from "fast-check";
 import { run } from "../../local/run";
 import { createImage, eventually, kubectlJson, make, openstack } from "../support/cloud";
+import { pidsOf } from "../support/processes";
 import { project } from "../support/preview";
-
-/** Pids of the processes whose command line matches. */
-function pidsOf(pattern: RegExp): number[] {
-  return readdirSync("/proc")
-    .filter((name) => /^\d+$/.test(name) && Number(name) !== process.pid)
-    .map(Number)
-    .filter((pid) => {
-      try {
-        return pattern.test(readFileSync(`/proc/${pid}/cmdline`, "utf8").replaceAll("\0", " "));
-      } catch {
-        return false;
-      }
-    });
-}
 
 const pulumiUp = /^pulumi up /;
 

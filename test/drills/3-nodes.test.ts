@@ -1,7 +1,8 @@
+// @needs empty-cluster
 import assert from "node:assert/strict";
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { before, test } from "node:test";
 import { run } from "../../local/run";
 import { eventually, kubectl, kubectlJson, make, namespace, openstack } from "../support/cloud";
 import { leftovers } from "../support/leftovers";
@@ -15,11 +16,6 @@ before(async () => {
   assert.equal((await make("destroy")).code, 0);
   const { code, stdout, stderr } = await make("up", "NODES=3");
   assert.equal(code, 0, stdout + stderr);
-});
-
-after(async () => {
-  assert.equal((await make("destroy")).code, 0);
-  assert.equal((await make("up")).code, 0);
 });
 
 const genestack = (...args: string[]) => run("genestack", ["local", "node", ...args], { timeout: 300 });

@@ -1,3 +1,4 @@
+// @needs empty-cluster
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { get } from "node:https";

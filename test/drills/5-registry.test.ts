@@ -1,3 +1,4 @@
+// @needs empty-cluster
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { type Checkout, cloneProject } from "../support/checkout";

@@ -1,15 +1,15 @@
+// @needs empty-cluster
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { after, before, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
-import { buildImages } from "../../local/images";
-import { pushImages } from "../../local/node/registry";
-import { attempt, run } from "../../local/run";
+import { run } from "../../local/run";
 import { defaultServices } from "../../settings/schema";
 import {
   eventually,
   kubectl,
   kubectlJson,
+  make,
   namespace,
   openstack,
   secret,
@@ -38,33 +38,15 @@ let backup: string;
 let rotated: Record<string, string>[];
 
 before(async () => {
-  await pushImages(await buildImages(["genestack.local/openstack:2025.1"]));
   // Barbican takes several keys since 2025.1. With this retention, each manual backup expires all earlier ones.
   configure({ barbican: { release: "2025.1" }, backup: { keep: { points: 1, days: 0 } } });
-  await suspendSchedules(true);
-});
-after(async () => {
-  putBack();
-  await attempt("openstack", ["project", "delete", "before-rotation", "after-rotation"]);
-  await attempt("kubectl", [
-    "delete",
-    "jobs",
-    "-n",
-    namespace,
-    "rotate-1",
-    "rotate-2",
-    "rotate-3",
-    "rotate-4",
-  ]);
-  await suspendSchedules(false);
-  await up();
-});
-
-/** A scheduled rotation or backup would change the keys or expire the backup too early. */
-async function suspendSchedules(suspend: boolean): Promise<void> {
+  const { code, stdout, stderr } = await make("up");
+  assert.equal(code, 0, stdout + stderr);
+  // A scheduled rotation or backup would change the keys or expire the backup too early.
   const cronJobs = ["keystone-fernet-rotate", "keystone-credential-rotate", "backup-points"];
-  await kubectl("patch", "cronjob", "-n", namespace, ...cronJobs, `--patch={"spec":{"suspend":${suspend}}}`);
-}
+  await kubectl("patch", "cronjob", "-n", namespace, ...cronJobs, '--patch={"spec":{"suspend":true}}');
+});
+after(putBack);
 
 const readKeys = () => Promise.all(keySecrets.map(secret));
 

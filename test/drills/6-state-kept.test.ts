@@ -1,3 +1,4 @@
+// @spoils
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";

@@ -1,6 +1,7 @@
+// @needs empty-cluster
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
-import { after, before, test } from "node:test";
+import { before, test } from "node:test";
 import { prepareFirstServer } from "../../local/first-server";
 import { onNode } from "../../local/node/namespaces";
 import { clusterNodes } from "../../local/node/node";
@@ -15,6 +16,7 @@ const address = "172.24.4.10";
 const [home, lost] = ["genestack-0", "genestack-1"];
 
 before(async () => {
+  assert.equal((await make("tools")).code, 0);
   process.env.GENESTACK_OVERLAY = resolve(__dirname, "../fixtures/lost-node");
   const env = process.env as Record<string, string>;
   const settings = await stackSettings({ name: "aio", env });
@@ -28,12 +30,6 @@ before(async () => {
   assert.equal(code, 0, stdout + stderr);
   await eventually("Masakari knows both nodes", 300, async () => (await hosts()).length === 2);
   await prepareFirstServer(settings, env);
-});
-
-after(async () => {
-  delete process.env.GENESTACK_OVERLAY;
-  assert.equal((await make("destroy")).code, 0);
-  assert.equal((await make("up")).code, 0);
 });
 
 /** What Masakari knows of nodes. */

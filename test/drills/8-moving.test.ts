@@ -1,3 +1,4 @@
+// @needs empty-cluster
 import assert from "node:assert/strict";
 import { chmodSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -40,11 +41,8 @@ before(async () => {
   chmodSync(join(folder, "key"), 0o600);
 });
 
-after(async () => {
-  delete process.env.GENESTACK_OVERLAY;
+after(() => {
   if (folder) rmSync(folder, { recursive: true });
-  assert.equal((await make("destroy")).code, 0);
-  assert.equal((await make("up")).code, 0);
 });
 
 const client = (...args: string[]) => run("openstack", args, { timeout: 600 });

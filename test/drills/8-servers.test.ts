@@ -42,7 +42,10 @@ for (const component of ["libvirt", "compute", "metadata-agent", "controller", "
       Number(number),
     );
     const missing = answered.map((number, index) => number - (answered[index - 1] ?? 0) - 1);
-    context.diagnostic(`${component}: no answer for ${(Math.max(...missing) * interval).toFixed(1)} s`);
+    const lost = Math.max(...missing);
+    context.diagnostic(`${component}: no answer for ${(lost * interval).toFixed(1)} s`);
+    // Only ovs-vswitchd forwards packets, so only its restart may lose more than a stray ping.
+    assert.ok(lost <= (component === "vswitchd" ? 75 : 10), `${lost} consecutive pings were lost`);
     assert.ok(
       answered.at(-1)! > (seconds - 5) / interval,
       `the last answer is that to ping ${answered.at(-1)}`,

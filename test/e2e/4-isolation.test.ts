@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { attempt, run } from "../../local/run";
-import { kubectl, mariadb, namespace, secret } from "../support/cloud";
+import { kubectl, kubectlJson, mariadb, namespace, secret } from "../support/cloud";
 import { project } from "../support/preview";
 import { queuesAt, unreplicated } from "../support/queues";
 
@@ -32,16 +32,18 @@ test("Every queue but the exclusive ones is a quorum queue, or a stream", async 
   assert.deepEqual(unreplicated(queues), []);
   const exec = ["exec", "-n", namespace, "queue-server-0", "-c", "rabbitmq", "--"];
   const vhosts = await kubectl(...exec, "rabbitmqctl", "-q", "list_vhosts", "name", "default_queue_type");
-  for (const line of vhosts
-    .trim()
-    .split("\n")
-    .filter((line) => /barbican|cinder|glance|heat|neutron|nova/.test(line)))
-    assert.match(line, /quorum/);
+  for (const service of ["cinder", "heat", "neutron", "nova"])
+    assert.match(vhosts, new RegExp(`^\\S*${service}\\s+quorum$`, "m"));
+  assert.doesNotMatch(vhosts, /(barbican|glance)\s+(?!\s|quorum)/);
 });
 
 test("No password stands in a ConfigMap, an argument, a log or the state", async () => {
-  const names = Object.keys(databases).map((name) => `${name}-database`);
-  const passwords = (await Promise.all(names.map(secret))).map(({ password }) => password!);
+  const { items } = await kubectlJson("get", "secrets", "-n", namespace);
+  const passwords: string[] = items
+    .flatMap(({ data = {} }: any) => Object.entries<string>(data))
+    .filter(([key]: string[]) => /password|secret|passphrase/i.test(key!))
+    .map(([, value]: string[]) => atob(value!));
+  assert.ok(passwords.length > 2 * Object.keys(databases).length);
   const cloud = readFileSync(join(project, ".genestack", "clouds.yaml"), "utf8");
   passwords.push(/password: "?([^"\n]+)/.exec(cloud)![1]!);
   assert.ok(passwords.every((password) => password.length >= 20));

@@ -4,7 +4,7 @@ import { buildImages } from "../../local/images";
 import { pushImages } from "../../local/node/registry";
 import { run } from "../../local/run";
 import { type ClientLoop, startLoop } from "../support/client-loop";
-import { kubectlJson, namespace, up } from "../support/cloud";
+import { kubectl, kubectlJson, namespace, up } from "../support/cloud";
 import type { Overlay } from "../support/preview";
 
 /*
@@ -44,6 +44,9 @@ before(async () => {
 after(async () => {
   await loop.stop();
   await inDatabase("mariadb --user=root", databases);
+  // The preflight reads the schema's release from these Jobs, and would refuse the older one.
+  const jobs = `app.kubernetes.io/component=db-sync,app.kubernetes.io/name in (${services.join()})`;
+  await kubectl("delete", "jobs", "-n", namespace, "-l", jobs);
   await up();
 });
 

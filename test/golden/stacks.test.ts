@@ -1,31 +1,54 @@
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { stringify } from "yaml";
 import { hashOf } from "../../local/cache";
-import { attempt } from "../../local/run";
+import { serviceNames } from "../../settings/schema";
 import { previewSteps, type Step } from "../support/preview";
 
 /** What Pulumi prints for a value that only the deployment will know. */
 const unknown = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
 
+function compare(name: string, files: Map<string, string>): void {
+  const folder = join(__dirname, name);
+  if (process.env.GOLDEN === "write") return write(folder, files);
+  const rendered = mkdtempSync(join(tmpdir(), "genestack-golden-"));
+  write(rendered, files);
+  const { status, stdout, stderr } = spawnSync("diff", ["-ru", folder, rendered], { maxBuffer: Infinity });
+  rmSync(rendered, { recursive: true });
+  const lines = `${stdout}${stderr}`.split("\n").slice(0, 80).join("\n");
+  if (status !== 0) assert.fail(`${lines}\nremedy: make golden, and review`);
+}
+
 for (const stack of ["aio", "base"])
   test(`The stack ${stack} consists of what git says`, async () => {
-    const files = render(await previewSteps(stack));
-    const folder = join(__dirname, stack);
-    if (process.env.GOLDEN === "write") return write(folder, files);
-    const rendered = mkdtempSync(join(tmpdir(), "genestack-golden-"));
-    write(rendered, files);
-    const { code, stdout, stderr } = await attempt("diff", ["-ru", folder, rendered]);
-    rmSync(rendered, { recursive: true });
-    const lines = (stdout + stderr).split("\n").slice(0, 80).join("\n");
-    if (code !== 0) assert.fail(`${lines}\nremedy: make golden, and review`);
+    compare(stack, render(await previewSteps(stack)));
   });
 
+test("The optional services consist of what git says", async () => {
+  const steps = await previewSteps("base", {
+    "genestack:services": serviceNames,
+    // The published image of 2024.1 lacks libvirt-python.
+    "genestack:ceilometer": { release: "2025.1" },
+  });
+  const inBase = readdirSync(join(__dirname, "base"));
+  const files = new Map([...render(steps)].filter(([name]) => !inBase.includes(name)));
+  // A changed URN makes Pulumi delete the resource and create it again.
+  files.set(
+    "urns.txt",
+    steps
+      .map(({ urn }) => `${urn}\n`)
+      .sort()
+      .join(""),
+  );
+  compare("optional", files);
+});
+
 test("No password, key or token stands in a golden file", () => {
-  for (const stack of ["aio", "base"])
+  for (const stack of ["aio", "base", "optional"])
     for (const name of readdirSync(join(__dirname, stack))) {
       const text = readFileSync(join(__dirname, stack, name), "utf8");
       for (const [line] of text.matchAll(/^.*(password|secret_key|token): +["']?[^\s"'].*$/gim))
@@ -34,6 +57,10 @@ test("No password, key or token stands in a golden file", () => {
           /\[secret\]|\[unknown\]|name: |Key: password|key: password|false|true/,
           `${stack}/${name}: ${line}`,
         );
+      // Options of configuration files. Brackets and quotes mark an assignment in a script, or a placeholder.
+      const option = /^\s*\w*(password|secret|secret_key|token|kek) = (?!true$|false$)[^\s([{"']+$/im;
+      assert.equal(option.exec(text)?.[0], undefined, `${stack}/${name}`);
+      assert.equal(/\w:\/\/\w*:[\w-]{16,}@/.exec(text)?.[0], undefined, `${stack}/${name}`);
     }
 });
 

@@ -9,7 +9,8 @@ import { changes, eventually } from "../support/cloud";
 import { inSandbox, plainProject, type Sandbox } from "../support/sandbox";
 
 // Pulumi's own plugins refuse nothing, and say some things in other words.
-const skip = basename(process.env.PULUMI_HOME ?? "") === "pulumi-official";
+const skip =
+  basename(process.env.PULUMI_HOME ?? "") === "pulumi-official" && "Pulumi's official plugins are installed";
 
 /** Runs the source of a program in a sandbox; it may use `pulumi`, `kubernetes` and `random`. */
 function withProgram(source: string, use: (sandbox: Sandbox) => Promise<void>) {

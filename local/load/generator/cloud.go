@@ -51,7 +51,7 @@ type Identity struct {
 
 const (
 	// answerTime is how long a request waits for its answer: longer than it may be queued.
-	answerTime = 3 * time.Minute
+	answerTime = 270 * time.Second
 	// tokenTime is how long a token is used; Keystone's are good for an hour.
 	tokenTime = 20 * time.Minute
 	// mostRefusals is how often a request is repeated that is not measured.

@@ -242,7 +242,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-api-programs-0167dadf2b4a
+                  name: barbican-api-programs-4d22c3f427f8
         - emptyDir: {}
           name: state
 ---
@@ -921,7 +921,7 @@ spec:
               - configMap:
                   name: barbican-register-programs-90b84e670219
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-0167dadf2b4a
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-4d22c3f427f8
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -961,7 +961,7 @@ data:
       timeout http-request 60s
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
-      timeout queue 120s
+      timeout queue 240s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -1069,7 +1069,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-api-programs-0167dadf2b4a
+  name: barbican-api-programs-4d22c3f427f8
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-conf-ca7f8ddf9fdc

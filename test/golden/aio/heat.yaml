@@ -243,7 +243,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-api-programs-0167dadf2b4a
+                  name: heat-api-programs-4d22c3f427f8
         - emptyDir: {}
           name: state
 ---
@@ -494,7 +494,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-cfn-programs-67f5eebe9ca9
+                  name: heat-cfn-programs-4794730817dc
         - emptyDir: {}
           name: state
 ---
@@ -1674,7 +1674,7 @@ spec:
               - configMap:
                   name: heat-register-programs-0c931de8b86c
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-0167dadf2b4a
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-4d22c3f427f8
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1714,7 +1714,7 @@ data:
       timeout http-request 60s
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
-      timeout queue 120s
+      timeout queue 240s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -1822,10 +1822,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-api-programs-0167dadf2b4a
+  name: heat-api-programs-4d22c3f427f8
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-67f5eebe9ca9
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-4794730817dc
 apiVersion: v1
 data:
   heat_cfn.py: |
@@ -1902,7 +1902,7 @@ data:
       timeout http-request 60s
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
-      timeout queue 120s
+      timeout queue 240s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -2010,7 +2010,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-cfn-programs-67f5eebe9ca9
+  name: heat-cfn-programs-4794730817dc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-9042b9663d88

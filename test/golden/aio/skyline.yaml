@@ -308,7 +308,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-api-programs-9d505bc1cb56
+                  name: skyline-api-programs-729370d285b4
         - emptyDir: {}
           name: state
 ---
@@ -905,7 +905,7 @@ spec:
               - configMap:
                   name: skyline-register-programs-99b2a2751c0a
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-9d505bc1cb56
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-729370d285b4
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -945,7 +945,7 @@ data:
       timeout http-request 60s
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
-      timeout queue 120s
+      timeout queue 240s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -1047,7 +1047,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-api-programs-9d505bc1cb56
+  name: skyline-api-programs-729370d285b4
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-nginx-conf-de539fd1fe88

@@ -353,7 +353,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-api-programs-0167dadf2b4a
+                  name: cinder-api-programs-4d22c3f427f8
         - emptyDir: {}
           name: state
 ---
@@ -1918,7 +1918,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-0167dadf2b4a
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-4d22c3f427f8
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1958,7 +1958,7 @@ data:
       timeout http-request 60s
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
-      timeout queue 120s
+      timeout queue 240s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -2066,7 +2066,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-api-programs-0167dadf2b4a
+  name: cinder-api-programs-4d22c3f427f8
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-d54d002e6345

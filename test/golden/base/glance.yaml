@@ -243,7 +243,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-programs-8ce65b3e3661
+                  name: glance-api-programs-15e27bf91ade
 ---
 # kubernetes:autoscaling/v2:HorizontalPodAutoscaler glance-chart/HorizontalPodAutoscaler/openstack/glance-api
 apiVersion: autoscaling/v2
@@ -1405,7 +1405,7 @@ metadata:
   name: glance-api-conf-7385c378a054
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-8ce65b3e3661
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-15e27bf91ade
 apiVersion: v1
 data:
   answers.py: |
@@ -1487,7 +1487,7 @@ data:
       timeout http-request 60s
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
-      timeout queue 120s
+      timeout queue 240s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -1519,7 +1519,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-api-programs-8ce65b3e3661
+  name: glance-api-programs-15e27bf91ade
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-db-sh-c823e362af28

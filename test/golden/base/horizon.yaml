@@ -278,7 +278,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-dashboard-programs-bb49adcc2546
+                  name: horizon-dashboard-programs-2b5c8a47755f
         - emptyDir: {}
           name: state
 ---
@@ -322,7 +322,7 @@ spec:
     kind: Deployment
     name: horizon-dashboard
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-bb49adcc2546
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-2b5c8a47755f
 apiVersion: v1
 data:
   horizon_login.py: |
@@ -463,7 +463,7 @@ data:
       timeout http-request 60s
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
-      timeout queue 120s
+      timeout queue 240s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -571,7 +571,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-dashboard-programs-bb49adcc2546
+  name: horizon-dashboard-programs-2b5c8a47755f
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-heat-policy-yaml-39d75b590d1b

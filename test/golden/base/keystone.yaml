@@ -237,7 +237,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-api-programs-0167dadf2b4a
+                  name: keystone-api-programs-4d22c3f427f8
         - emptyDir: {}
           name: state
 ---
@@ -1781,7 +1781,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-0167dadf2b4a
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-4d22c3f427f8
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1821,7 +1821,7 @@ data:
       timeout http-request 60s
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
-      timeout queue 120s
+      timeout queue 240s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -1929,7 +1929,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-api-programs-0167dadf2b4a
+  name: keystone-api-programs-4d22c3f427f8
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-py-3b7d1ec023ee

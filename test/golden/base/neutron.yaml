@@ -435,7 +435,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-api-programs-38a8cd2b925d
+                  name: neutron-api-programs-6ac10f6c2b89
         - emptyDir: {}
           name: state
 ---
@@ -1123,7 +1123,7 @@ spec:
               - configMap:
                   name: neutron-register-programs-796135405d43
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-38a8cd2b925d
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-6ac10f6c2b89
 apiVersion: v1
 data:
   answers.py: |
@@ -1273,7 +1273,7 @@ data:
       timeout http-request 60s
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
-      timeout queue 120s
+      timeout queue 240s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -1305,7 +1305,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-api-programs-38a8cd2b925d
+  name: neutron-api-programs-6ac10f6c2b89
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-6595e2cee422

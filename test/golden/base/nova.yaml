@@ -1171,7 +1171,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-0167dadf2b4a
+                  name: nova-api-programs-4d22c3f427f8
         - emptyDir: {}
           name: state
 ---
@@ -1458,7 +1458,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-0167dadf2b4a
+                  name: nova-api-programs-4d22c3f427f8
         - emptyDir: {}
           name: state
 ---
@@ -4752,7 +4752,7 @@ spec:
               - configMap:
                   name: nova-register-programs-4cf5527ff2ad
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-0167dadf2b4a
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-4d22c3f427f8
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -4792,7 +4792,7 @@ data:
       timeout http-request 60s
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
-      timeout queue 120s
+      timeout queue 240s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -4900,7 +4900,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-0167dadf2b4a
+  name: nova-api-programs-4d22c3f427f8
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a

@@ -234,7 +234,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: placement-api-programs-0167dadf2b4a
+                  name: placement-api-programs-4d22c3f427f8
         - emptyDir: {}
           name: state
 ---
@@ -623,7 +623,7 @@ spec:
               - configMap:
                   name: placement-register-programs-e2e3c3550745
 ---
-# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-0167dadf2b4a
+# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-4d22c3f427f8
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -663,7 +663,7 @@ data:
       timeout http-request 60s
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
-      timeout queue 120s
+      timeout queue 240s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
       timeout client 1h
@@ -771,7 +771,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-api-programs-0167dadf2b4a
+  name: placement-api-programs-4d22c3f427f8
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-conf-f1d118768745

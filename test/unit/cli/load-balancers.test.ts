@@ -40,6 +40,11 @@ test("A failure is reported, and does not fail the restore", async (context) => 
   assert.match(stderr!, /^Cannot synchronize[^]*load balancer web: lb_create failed/);
 });
 
+test("It runs again if its pod is deleted meanwhile", async (context) => {
+  const script = '[ -e "$0.ran" ] || { touch "$0.ran"; exit 137; }';
+  assert.equal((await sync(context, "octavia", script)).stderr, "");
+});
+
 test("A cloud without Octavia is left alone", async (context) => {
   assert.deepEqual(await sync(context, "glance", "exit 1"), { stdout: "", stderr: "" });
 });

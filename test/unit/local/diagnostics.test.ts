@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { errorsIn } from "../../../local/diagnostics";
+import { errorsIn, summaryIn } from "../../../local/diagnostics";
 
 const output = `Updating (aio):
 
@@ -40,4 +40,10 @@ test("colours do not hide an error", () => {
 
 test("an output without diagnostics has no errors", () => {
   assert.equal(errorsIn("error: the stack is locked\n"), "");
+});
+
+test("The summary of an update has its warnings and counts, and not its preview or its steps", () => {
+  const preview = "Previewing update (aio):\nResources:\n    ~ 1 to update\n\n";
+  const end = "Diagnostics:\n  Stack:\n    warning: old\n\nResources:\n    ~ 1 updated\n\nDuration: 3s";
+  assert.equal(summaryIn(`${preview}Updating (aio):\n ~ a step\n${end}\n\n`), end);
 });

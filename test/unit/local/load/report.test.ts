@@ -81,11 +81,11 @@ test("A cloud that has stood the load has no faults, though it refused calls", (
   assert.deepEqual(faults(load(), pods, pods), []);
 });
 
-test("Failures, requests of more than 125 s and broken pods are faults", () => {
+test("Failures, requests of more than 245 s and broken pods are faults", () => {
   const failures = [{ status: "500", count: 2, message: "the cause" }];
   const found = faults(
     load({
-      measured: [measured({ failures }), measured({ longest: 125_001 }), measured({ longest: 125_000 })],
+      measured: [measured({ failures }), measured({ longest: 245_001 }), measured({ longest: 245_000 })],
       firstCalls: [{ service: "neutron", milliseconds: 40, failure: "no answer" }],
       failure: "cannot log in",
     }),
@@ -95,7 +95,7 @@ test("Failures, requests of more than 125 s and broken pods are faults", () => {
   assert.deepEqual(found, [
     "the load generator gave up: cannot log in",
     "neutron, list of ports: 2 failed with 500, the first one: the cause",
-    "neutron, list of ports: a request took 125.00 s",
+    "neutron, list of ports: a request took 245.00 s",
     "neutron, a single call: no answer",
     "the pod neutron-api-a is not ready",
     "restarts of the pod database-0: 1",

@@ -1,0 +1,58 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { availableParallelism, tmpdir } from "node:os";
+import { join } from "node:path";
+import { project } from "../paths";
+import { type Level, levels } from "./levels";
+import { unlistedSkips } from "./skips";
+
+/** Runs test files in one process group, and tells whether every test in them ran and passed. */
+export async function execute(level: Level, files: string[], env: Record<string, string>): Promise<boolean> {
+  const folder = mkdtempSync(join(tmpdir(), "genestack-test-"));
+  const report = join(folder, "report.tap");
+  try {
+    if (!(await spawnTests(level, files, env, report))) return false;
+    const skips = unlistedSkips(readFileSync(report, "utf8"));
+    for (const skip of skips) console.log(`✖ not listed in local/test/skips.ts: ${skip}`);
+    return skips.length === 0;
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+async function spawnTests(
+  level: Level,
+  files: string[],
+  env: Record<string, string>,
+  report: string,
+): Promise<boolean> {
+  const options = [
+    // Node would leave one core idle, which is half of a small machine.
+    `--test-concurrency=${availableParallelism()}`,
+    // The kernel takes its time to close connections to a lost node.
+    ...(level === "ha" ? ["--test-force-exit"] : []),
+    "--test-reporter=spec",
+    "--test-reporter-destination=stdout",
+    "--test-reporter=tap",
+    `--test-reporter-destination=${report}`,
+  ];
+  const child = spawn("node", ["--import", "tsx", "--test", ...options, ...files], {
+    cwd: project,
+    env: { ...process.env, ...env },
+    stdio: "inherit",
+    detached: true,
+  });
+  // Ctrl-C does not reach another process group.
+  const stop = (): void => void process.kill(-child.pid!, "SIGKILL");
+  process.once("exit", stop);
+  const { timeout } = levels[level];
+  const timer = setTimeout(() => {
+    console.log(`✖ stopped after ${timeout} s`);
+    stop();
+  }, timeout * 1000);
+  const [code] = (await once(child, "close")) as [number | null];
+  clearTimeout(timer);
+  process.off("exit", stop);
+  return code === 0;
+}

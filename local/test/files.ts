@@ -1,0 +1,40 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { UserError } from "../../components/error";
+import { didYouMean } from "../../components/nearest";
+import { project } from "../paths";
+import { type Level, levels, type Need, needs } from "./levels";
+
+export interface TestFile {
+  /** Path from the project's root, or `lint`. */
+  name: string;
+  level: Level;
+  needs: Need;
+  /** Whether it leaves the cluster unusable for other files. */
+  spoils: boolean;
+}
+
+/** Reads the lines `// @needs NEED` and `// @spoils`. */
+export function describeFile(name: string, level: Level, source: string): TestFile {
+  const [, declared = levels[level].needs] = /^\/\/ @needs (.*?)\s*$/m.exec(source) ?? [];
+  const need = needs.find((one) => one === declared);
+  if (!need)
+    throw new UserError(`${name} needs "${declared}"${didYouMean(declared, needs)}`, {
+      remedy: `declare one of ${needs.join(", ")}`,
+    });
+  return { name, level, needs: need, spoils: /^\/\/ @spoils\s*$/m.test(source) };
+}
+
+/** Every test, by level. Within a level, those that can share its cluster come first. */
+export function allFiles(): TestFile[] {
+  return (Object.keys(levels) as Level[]).flatMap((level) => {
+    if (level === "lint") return describeFile("lint", level, "");
+    const files = readdirSync(join(project, "test", level), { recursive: true, encoding: "utf8" })
+      .filter((name) => name.endsWith(".test.ts"))
+      .sort()
+      .map((name) => `test/${level}/${name}`)
+      .map((name) => describeFile(name, level, readFileSync(join(project, name), "utf8")));
+    const shares = (file: TestFile): boolean => file.needs === levels[level].needs && !file.spoils;
+    return [...files.filter(shares), ...files.filter((file) => !shares(file))];
+  });
+}

@@ -1,0 +1,47 @@
+import { join } from "node:path";
+import { serviceNames } from "../../settings/schema";
+import { withEmptyCluster } from "../empty-cluster";
+import { leastNodes, nodeCount } from "../node/node";
+import { project } from "../paths";
+import { run } from "../run";
+import { servicesOverlay } from "../services-overlay";
+import { prepareTools, up } from "../up";
+import type { Need } from "./levels";
+
+/** Runs tests, with these environment variables added. */
+type Work = (env: Record<string, string>) => Promise<void>;
+
+async function withTools(work: Work): Promise<void> {
+  await work(await prepareTools());
+}
+
+async function withCloud(stack: string, work: Work): Promise<void> {
+  await up({ stack, cluster: "local" });
+  await withTools(work);
+}
+
+export const fixtures: Record<Need, (work: Work) => Promise<void>> = {
+  nothing: async (work) => {
+    // Other users get a failure for each test that lacks one of these packages.
+    if (process.getuid?.() === 0)
+      await run("sh", [join(project, "local", "prerequisites.sh"), "tests"], { inherit: true });
+    await work({});
+  },
+  tools: withTools,
+  aio: (work) => withCloud("aio", work),
+  // On a cluster of its own, because removed services leave their data behind.
+  "all-services": (work) =>
+    withTools((env) =>
+      withEmptyCluster(async () => {
+        const overlay = servicesOverlay(serviceNames);
+        await up({ stack: "aio", cluster: "local", overlay });
+        await work({ ...env, GENESTACK_OVERLAY: overlay });
+      }),
+    ),
+  // The test starts the cluster itself.
+  "empty-cluster": (work) => withTools((env) => withEmptyCluster(() => work(env))),
+  "three-nodes": (work) =>
+    (nodeCount() ?? Infinity) < leastNodes("base")
+      ? withEmptyCluster(() => withCloud("base", work))
+      : withCloud("base", work),
+};

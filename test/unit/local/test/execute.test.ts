@@ -1,0 +1,56 @@
+import assert from "node:assert/strict";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { project } from "../../../../local/paths";
+import { attempt } from "../../../../local/run";
+import { describeFile } from "../../../../local/test/files";
+import { summarize } from "../../../../local/test/report";
+import { keepStackFiles } from "../../../../local/test/stack-files";
+
+const folder = mkdtempSync(join(tmpdir(), "genestack-runner-"));
+after(() => rmSync(folder, { recursive: true }));
+
+/** In a process of its own, so that the inner report does not mix with this one. */
+async function passes(source: string): Promise<boolean> {
+  const file = join(folder, "inner.test.cjs");
+  writeFileSync(file, `const { test, describe } = require("node:test"); ${source}`);
+  const script = `require("./local/test/execute").execute("unit", [${JSON.stringify(file)}], {}).then(console.error)`;
+  const args = ["-u", "NODE_TEST_CONTEXT", "node", "--require", "tsx/cjs", "--eval", script];
+  return JSON.parse((await attempt("env", args, { cwd: project })).stderr);
+}
+
+for (const [what, source, expected] of [
+  ["a failing test", `test("a", () => { throw new Error(); })`, false],
+  ["a listed skip", `test("a # b", { skip: "OPENSTACK_HELM names no folder of charts" }, () => {})`, true],
+  ["an unlisted skip in a subtest", `test("a", (t) => t.test("b", { skip: "no zstd" }, () => {}))`, false],
+  ["a suite skipped without a reason", `describe("a", { skip: true }, () => test("b"))`, false],
+  ["a failing test marked as to do", `test("a", { todo: true }, () => { throw new Error(); })`, false],
+] as const)
+  test(`A file with ${what} ${expected ? "passes" : "fails"}`, async () => {
+    assert.equal(await passes(source), expected);
+  });
+
+test("The summary names what failed and what did not run", () => {
+  const files = ["a", "b", "c"].map((name) => describeFile(name, "e2e", ""));
+  const results = new Map([
+    [files[0]!, { passed: true, milliseconds: 1000 }],
+    [files[1]!, { passed: false, milliseconds: 2000 }],
+  ]);
+  assert.deepEqual(summarize(files, results), [
+    "e2e: 1 of 3 passed, 3 s",
+    "e2e: FAILED: b",
+    "e2e: NOT RUN: c",
+  ]);
+});
+
+test("A stack file gets its settings back, and keeps the salt of the current state", () => {
+  const [aio, base] = ["aio", "base"].map((stack) => join(folder, `Pulumi.${stack}.yaml`));
+  for (const file of [aio!, base!]) writeFileSync(file, "encryptionsalt: old\nconfig: {}\n");
+  const putBack = keepStackFiles(folder);
+  writeFileSync(aio!, "config: { changed: true }\nencryptionsalt: new\n");
+  putBack();
+  assert.equal(readFileSync(aio!, "utf8"), "config: {}\nencryptionsalt: new\n");
+  assert.equal(readFileSync(base!, "utf8"), "encryptionsalt: old\nconfig: {}\n");
+});
