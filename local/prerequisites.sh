@@ -9,7 +9,7 @@ case $1 in
   node) packages="$packages conntrack containerd containernetworking-plugins docker-registry e2fsprogs iproute2 ipset iptables
 iputils-ping mmdebstrap nftables openssh-client openssl procps runc skopeo socat" ;;
   packages) packages="$packages gcc libc6-dev python3-dev" ;;
-  tests) packages="$packages haproxy openssl zstd" ;;
+  tests) packages="$packages openssl zstd" ;;
   browser) packages="$packages chromium-headless-shell fonts-liberation libnss3-tools" ;;
   bare-metal) packages="$packages curl qemu-system-x86" ;;
   images) packages="$packages mmdebstrap" ;;

@@ -14,12 +14,13 @@ export function summarize(files: TestFile[], results: Map<TestFile, Result>): st
       own.filter((file) => results.get(file)?.passed === passed).map(({ name }) => name);
     const [passed, failed, notRun] = [names(true), names(false), names(undefined)];
     const time = own.reduce((sum, file) => sum + (results.get(file)?.milliseconds ?? 0), 0);
-    // Unit tests have one result for all files; the reporter has named the failures.
-    const list = (some: string[]): string => (level === "unit" ? `${some.length} files` : some.join(", "));
+    // Unit tests have one result for all files, and the reporter has named the failures.
+    if (level === "unit" && passed.length === 0)
+      return `unit: ${failed.length > 0 ? "FAILED, see above" : "NOT RUN"}`;
     return [
       `${level}: ${passed.length} of ${own.length} passed, ${duration(0, time)}`,
-      ...(failed.length > 0 ? [`${level}: FAILED: ${list(failed)}`] : []),
-      ...(notRun.length > 0 ? [`${level}: NOT RUN: ${list(notRun)}`] : []),
+      ...(failed.length > 0 ? [`${level}: FAILED: ${failed.join(", ")}`] : []),
+      ...(notRun.length > 0 ? [`${level}: NOT RUN: ${notRun.join(", ")}`] : []),
     ];
   });
 }

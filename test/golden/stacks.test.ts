@@ -54,7 +54,8 @@ test("No password, key or token stands in a golden file", () => {
       for (const [line] of text.matchAll(/^.*(password|secret_key|token): +["']?[^\s"'].*$/gim))
         assert.match(
           line,
-          /\[secret\]|\[unknown\]|name: |Key: password|key: password|false|true/,
+          // The last alternative is a sentence in a comment.
+          /\[secret\]|\[unknown\]|name: |Key: password|key: password|false|true|^ *# .*: ([a-z]+ ){3}/,
           `${stack}/${name}: ${line}`,
         );
       // Options of configuration files. Brackets and quotes mark an assignment in a script, or a placeholder.

@@ -1,0 +1,2340 @@
+# kubernetes:apps/v1:Deployment blazar-chart/Deployment/openstack/blazar-api
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-api
+  namespace: openstack
+spec:
+  progressDeadlineSeconds: 900
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: blazar
+      app.kubernetes.io/name: blazar
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-blazar-database: [unknown]
+        genestack.io/secret-blazar-keystone: [unknown]
+        genestack.io/secret-blazar-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: api
+        app.kubernetes.io/instance: blazar
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: blazar
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/uwsgi
+            - --http-socket=0.0.0.0:11234
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=internal_keystone:application
+            - --processes=2
+            - --threads=1
+            - --master
+            - --need-app
+            - --lazy-apps
+            - --enable-threads
+            - --thunder-lock
+            - --buffer-size=65535
+            - --chunked-input-limit=16777216
+            - "--add-header=Connection: close"
+            - --hook-master-start=unix_signal:15 gracefully_kill_them_all
+            - --worker-reload-mercy=50
+            - --harakiri=300
+            - --log-x-forwarded-for
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://blazar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/blazar?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+            - name: OS_DEFAULT__OS_ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+            - name: PYTHONPATH
+              value: /programs
+            - name: APPLICATION
+              value: blazar.api.wsgi_app:init_app
+            - name: OS_OSLO_MESSAGING_RABBIT__HEARTBEAT_IN_PTHREAD
+              value: "true"
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - /programs/no-clients.sh
+                  - "1234"
+          livenessProbe:
+            failureThreshold: 3
+            periodSeconds: 20
+            tcpSocket:
+              port: program
+            timeoutSeconds: 10
+          name: api
+          ports:
+            - containerPort: 11234
+              name: program
+          readinessProbe:
+            failureThreshold: 3
+            periodSeconds: 10
+            tcpSocket:
+              port: program
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            failureThreshold: 150
+            periodSeconds: 2
+            tcpSocket:
+              port: program
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/blazar
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/blazar
+              name: state
+        - command:
+            - haproxy
+            - -db
+            - -q
+            - -f
+            - /programs/proxy.cfg
+          env:
+            - name: PORT
+              value: "1234"
+            - name: PROGRAM_PORT
+              value: "11234"
+            - name: REQUESTS
+              value: "2"
+          image: docker.io/library/haproxy:3.0.11
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - -c
+                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+          name: proxy
+          ports:
+            - containerPort: 1234
+              name: api
+          readinessProbe:
+            tcpSocket:
+              port: api
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 5m
+              memory: 16Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: blazar
+      terminationGracePeriodSeconds: 60
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: api
+              app.kubernetes.io/instance: blazar
+              app.kubernetes.io/name: blazar
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: api
+              app.kubernetes.io/instance: blazar
+              app.kubernetes.io/name: blazar
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: blazar-conf-b3cbf62b59d9
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: blazar-api-programs-60a9035a702e
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:apps/v1:StatefulSet blazar-chart/StatefulSet/openstack/blazar-manager
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  labels:
+    app.kubernetes.io/component: manager
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
+  name: blazar-manager
+  namespace: openstack
+spec:
+  podManagementPolicy: Parallel
+  replicas: 1
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: manager
+      app.kubernetes.io/instance: blazar
+      app.kubernetes.io/name: blazar
+  serviceName: blazar-manager
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-blazar-database: [unknown]
+        genestack.io/secret-blazar-keystone: [unknown]
+        genestack.io/secret-blazar-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: manager
+        app.kubernetes.io/instance: blazar
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: blazar
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/internal_keystone.py
+            - blazar.cmd.manager
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://blazar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/blazar?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+            - name: OS_DEFAULT__OS_ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+            - name: OS_DEFAULT__HOST
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - alive
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 3
+            periodSeconds: 60
+            timeoutSeconds: 20
+          name: manager
+          readinessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 2
+            periodSeconds: 30
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 60
+            periodSeconds: 5
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/blazar
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/blazar
+              name: state
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: blazar
+      terminationGracePeriodSeconds: 75
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: manager
+              app.kubernetes.io/instance: blazar
+              app.kubernetes.io/name: blazar
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: manager
+              app.kubernetes.io/instance: blazar
+              app.kubernetes.io/name: blazar
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: blazar-conf-b3cbf62b59d9
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: blazar-manager-programs-45ebf74451c5
+        - emptyDir: {}
+          name: state
+  updateStrategy:
+    type: RollingUpdate
+---
+# kubernetes:autoscaling/v2:HorizontalPodAutoscaler blazar-chart/HorizontalPodAutoscaler/openstack/blazar-api
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-api
+  namespace: openstack
+spec:
+  behavior:
+    scaleDown:
+      policies:
+        - periodSeconds: 60
+          type: Pods
+          value: 1
+      stabilizationWindowSeconds: 300
+    scaleUp:
+      policies:
+        - periodSeconds: 60
+          type: Pods
+          value: 2
+      stabilizationWindowSeconds: 0
+  maxReplicas: 10
+  metrics:
+    - resource:
+        name: cpu
+        target:
+          averageUtilization: 80
+          type: Utilization
+      type: Resource
+  minReplicas: 2
+  scaleTargetRef:
+    apiVersion: apps/v1
+    kind: Deployment
+    name: blazar-api
+---
+# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-db-sync-aac73ff1606f
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: db-sync
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-db-sync-aac73ff1606f
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-blazar-database: [unknown]
+        genestack.io/secret-blazar-keystone: [unknown]
+        genestack.io/secret-blazar-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: db-sync
+        app.kubernetes.io/instance: blazar
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: blazar
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/blazar-db-manage
+            - --config-file=/etc/blazar/blazar.conf
+            - upgrade
+            - head
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://blazar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/blazar?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          name: db-sync
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/blazar
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/blazar
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://blazar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/blazar?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/blazar
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/blazar
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: blazar
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: blazar-conf-b3cbf62b59d9
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-pool-476c89c73726
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: pool
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-pool-476c89c73726
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-blazar-keystone: [unknown]
+        genestack.io/secret-blazar-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: pool
+        app.kubernetes.io/instance: blazar
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: blazar
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/reservation_pool.py
+            - /etc/blazar/blazar.conf
+            - RegionOne
+          env:
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          name: pool
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/blazar
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/blazar
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/blazar
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/blazar
+              name: state
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "600"
+            - nova-api:8774
+          env:
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          name: nova
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/blazar
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/blazar
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: blazar
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: blazar-conf-b3cbf62b59d9
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: blazar-pool-programs-a5694383f44b
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-register-eb9068d9455e
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: register
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-register-eb9068d9455e
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-blazar-keystone: [unknown]
+      labels:
+        app.kubernetes.io/component: register
+        app.kubernetes.io/instance: blazar
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: blazar
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/register.py
+            - /programs/registration.json
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: BLAZAR_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          name: register
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: BLAZAR_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: blazar-keystone
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: blazar
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: blazar-register-programs-c58d39861bf3
+---
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-60a9035a702e
+apiVersion: v1
+data:
+  internal_keystone.py: |
+    """Has a program speak to Keystone inside the cluster, whose keystoneclient would take the public URL, whatever its options say.
+
+    That leads out of the cluster and back in, through a gateway whose certificate no service trusts.
+
+    Usage: internal_keystone.py MODULE OPTION...    runs the main program of that module
+           internal_keystone:application            is, for uwsgi, what MODULE:FUNCTION in the variable APPLICATION makes
+    """
+
+    import functools
+    import importlib
+    import os
+    import sys
+    from typing import Any
+
+
+    def use() -> None:
+        # Not at the top: the program's own module may have to make threads green before anything else is imported.
+        from keystoneclient.v3 import client
+
+        client.Client.__init__ = functools.partialmethod(client.Client.__init__, interface="internal")
+
+
+    def application() -> Any:
+        module, function = os.environ["APPLICATION"].split(":")
+        make = getattr(importlib.import_module(module), function)
+        use()
+        return make()
+
+
+    if __name__ == "__main__":
+        program = importlib.import_module(sys.argv.pop(1))
+        use()
+        program.main()
+  no-clients.sh: |
+    #!/bin/sh
+    # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
+    set -eu
+    sleep 5
+    # Local port in hexadecimal, and 01 for a connection that is established:
+    # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
+    established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
+    while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  proxy.cfg: |
+    # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
+    # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+
+    global
+      nbthread 1
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
+      log stdout format raw daemon notice
+      # Room for a token and many roles in the headers, as uwsgi has.
+      tune.bufsize 66560
+      # The key of tls.crt is in tls.key.
+      ssl-load-extra-del-ext
+      # Uploads that have begun are finished.
+      hard-stop-after 1h
+
+    defaults
+      mode http
+      log global
+      # A pod that ends would close connections just as clients send the next request on them.
+      option httpclose
+      option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
+      timeout http-request 60s
+      timeout connect 5s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 240s
+      http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
+      # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
+      timeout client 1h
+      timeout server 1h
+
+    listen api
+      bind :"${PORT}" "${TLS[*]}"
+      # The program writes links as its clients come: to it, all come without TLS.
+      http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
+    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+    """
+
+    import importlib
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-api-programs-60a9035a702e
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-conf-b3cbf62b59d9
+apiVersion: v1
+data:
+  blazar.conf: |
+    [DEFAULT]
+    use_stderr = true
+    os_auth_protocol = http
+    os_auth_host = keystone-api.openstack.svc
+    os_auth_port = 5000
+    os_admin_username = blazar
+    os_admin_user_domain_name = service
+    os_admin_project_name = service
+    os_admin_project_domain_name = service
+    os_region_name = RegionOne
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = blazar
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = messagingv2
+    retry = 2
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = blazar
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = reservation
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [manager]
+    plugins = physical.host.plugin,virtual.instance.plugin,virtual.floatingip.plugin
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-conf-b3cbf62b59d9
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-manager-programs-45ebf74451c5
+apiVersion: v1
+data:
+  connected.py: |
+    """Tells whether the processes of this container are connected to a server, from what the kernel knows.
+
+    A process that takes its work from a queue has no port to ask. Nothing is asked of it, nor of the server, when all is well.
+
+    Usage: connected.py ready HOST PORT   succeeds while there is a connection to the port
+           connected.py alive HOST PORT   fails while there is none although the server answers: a restart would help then,
+                                          and not while the server is away
+    """
+
+    import os
+    import socket
+    import sys
+
+    ESTABLISHED = "01"
+
+
+    def sockets_to(port):
+        """Inodes of the established connections to a port of any address, in this network namespace."""
+        for table in ("/proc/net/tcp", "/proc/net/tcp6"):
+            try:
+                with open(table) as lines:
+                    next(lines)
+                    for line in lines:
+                        _, _, remote, state, *_, inode = line.split()[:10]
+                        if state == ESTABLISHED and int(remote.split(":")[1], 16) == port:
+                            yield inode
+            except FileNotFoundError:
+                # A kernel without IPv6.
+                continue
+
+
+    def own_sockets():
+        """Inodes of the sockets of this container's processes, where it shares the node's processes or not."""
+        mine = group_of("self")
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            try:
+                if group_of(process) != mine:
+                    continue
+                for descriptor in os.listdir(f"/proc/{process}/fd"):
+                    target = os.readlink(f"/proc/{process}/fd/{descriptor}")
+                    if target.startswith("socket:["):
+                        yield target[len("socket:[") : -1]
+            except (FileNotFoundError, PermissionError, ProcessLookupError):
+                # It has ended meanwhile, or is another user's.
+                continue
+
+
+    def group_of(process):
+        with open(f"/proc/{process}/cgroup") as file:
+            return file.read()
+
+
+    def connected(port):
+        return not set(sockets_to(port)).isdisjoint(own_sockets())
+
+
+    def answers(host, port):
+        try:
+            socket.create_connection((host, port), timeout=5).close()
+            return True
+        except OSError:
+            return False
+
+
+    def main(question, host, port):
+        port = int(port)
+        if connected(port):
+            return
+        if question == "ready" or answers(host, port):
+            sys.exit(f"no connection to {host}:{port}")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+  internal_keystone.py: |
+    """Has a program speak to Keystone inside the cluster, whose keystoneclient would take the public URL, whatever its options say.
+
+    That leads out of the cluster and back in, through a gateway whose certificate no service trusts.
+
+    Usage: internal_keystone.py MODULE OPTION...    runs the main program of that module
+           internal_keystone:application            is, for uwsgi, what MODULE:FUNCTION in the variable APPLICATION makes
+    """
+
+    import functools
+    import importlib
+    import os
+    import sys
+    from typing import Any
+
+
+    def use() -> None:
+        # Not at the top: the program's own module may have to make threads green before anything else is imported.
+        from keystoneclient.v3 import client
+
+        client.Client.__init__ = functools.partialmethod(client.Client.__init__, interface="internal")
+
+
+    def application() -> Any:
+        module, function = os.environ["APPLICATION"].split(":")
+        make = getattr(importlib.import_module(module), function)
+        use()
+        return make()
+
+
+    if __name__ == "__main__":
+        program = importlib.import_module(sys.argv.pop(1))
+        use()
+        program.main()
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-manager-programs-45ebf74451c5
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-pool-programs-a5694383f44b
+apiVersion: v1
+data:
+  own_user.py: |
+    """The cloud as a service's own user sees it, for Jobs of the service."""
+
+    import keystoneauth1.adapter
+    import keystoneauth1.loading
+    import keystoneauth1.session
+    from oslo_config import cfg
+
+    # With whose options every service logs in.
+    GROUP = "keystone_authtoken"
+
+
+    def login(configuration: str) -> keystoneauth1.session.Session:
+        """By its options in a configuration file and the environment."""
+        conf = cfg.ConfigOpts()
+        keystoneauth1.loading.register_auth_conf_options(conf, GROUP)
+        keystoneauth1.loading.register_session_conf_options(conf, GROUP)
+        conf(["--config-file", configuration])
+        auth = keystoneauth1.loading.load_auth_from_conf_options(conf, GROUP)
+        return keystoneauth1.loading.load_session_from_conf_options(conf, GROUP, auth=auth)
+
+
+    def api(
+        configuration: str, region: str, service_type: str, microversion: str | None = None
+    ) -> keystoneauth1.adapter.Adapter:
+        """The API of a service, by its address inside the cluster. A pod of it that is just replaced is no reason to fail."""
+        return keystoneauth1.adapter.Adapter(
+            login(configuration),
+            service_type=service_type,
+            interface="internal",
+            region_name=region,
+            default_microversion=microversion,
+            connect_retries=5,
+            status_code_retries=5,
+        )
+  reservation_pool.py: |
+    """Makes Nova's aggregate of the hosts that Blazar may hand out, which it does not make itself.
+
+    Usage: reservation_pool.py CONFIGURATION REGION
+    """
+
+    import sys
+
+    import own_user
+
+    # Blazar's and its filter's default: [nova] aggregate_freepool_name.
+    NAME = "freepool"
+
+
+    def main(configuration: str, region: str) -> None:
+        compute = own_user.api(configuration, region, "compute")
+        aggregates = compute.get("/os-aggregates").json()["aggregates"]
+        if any(aggregate["name"] == NAME for aggregate in aggregates):
+            print(f"there is aggregate {NAME} already", flush=True)
+            return
+        compute.post("/os-aggregates", json={"aggregate": {"name": NAME}})
+        print(f"created aggregate {NAME}", flush=True)
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-pool-programs-a5694383f44b
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-register-programs-c58d39861bf3
+apiVersion: v1
+data:
+  administrator.py: |
+    """The cloud as its administrator sees it, for the programs that prepare it."""
+
+    import os
+    import sys
+    import time
+
+    import keystoneauth1.exceptions
+    import keystoneauth1.identity
+    import keystoneauth1.session
+
+    from identity import Identity
+
+
+    def log(text):
+        print(text, flush=True)
+
+
+    def connect():
+        """Keystone's API as user admin; waits for a Keystone that does not answer yet."""
+        url = os.environ["AUTH_URL"]
+        auth = keystoneauth1.identity.v3.Password(
+            auth_url=url,
+            username="admin",
+            password=os.environ["ADMIN_PASSWORD"],
+            project_name="admin",
+            user_domain_name="Default",
+            project_domain_name="Default",
+        )
+        session = keystoneauth1.session.Session(auth=auth)
+        for _ in range(30):
+            try:
+                session.get_token()
+                return Identity(session, url)
+            except keystoneauth1.exceptions.Unauthorized as error:
+                remedy = "give admin the password that its Secret holds"
+                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+            except keystoneauth1.exceptions.ClientException as error:
+                log(f"waiting for Keystone: {error}")
+                time.sleep(5)
+        sys.exit("Keystone did not answer")
+  identity.py: |
+    """Keystone's API for the programs that prepare the cloud.
+
+    By keystoneauth1, which the images of all services have; openstacksdk is in some only.
+    """
+
+    from typing import Any
+
+    import keystoneauth1.adapter
+    import keystoneauth1.exceptions
+    import keystoneauth1.session
+
+    # As Keystone tells it: {"id": ..., "name": ...}
+    Entity = dict[str, Any]
+
+
+    class Identity:
+        def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            # A pod of Keystone's that is just replaced is no reason to fail.
+            self._api = keystoneauth1.adapter.Adapter(
+                session, endpoint_override=url, connect_retries=5, status_code_retries=5
+            )
+
+        def list(self, kind: str, **wanted: str) -> list[Entity]:
+            """All users, services or the like that have these values."""
+            return self._api.get(f"/{kind}s", params=wanted).json()[f"{kind}s"]
+
+        def find(self, kind: str, name: str, **wanted: str) -> Entity | None:
+            """The one of this name. Keystone makes no difference between capitals and small letters."""
+            return next(iter(self.list(kind, name=name, **wanted)), None)
+
+        def create(self, kind: str, **values: Any) -> Entity:
+            return self._api.post(f"/{kind}s", json={kind: values}).json()[kind]
+
+        def update(self, kind: str, one: Entity, **values: Any) -> None:
+            self.patch(f"/{kind}s/{one['id']}", {kind: values})
+
+        def delete(self, kind: str, one: Entity) -> None:
+            self._api.delete(f"/{kind}s/{one['id']}")
+
+        def get(self, path: str) -> Any:
+            """What is there, or None."""
+            try:
+                return self._api.get(path).json()
+            except keystoneauth1.exceptions.NotFound:
+                return None
+
+        def put(self, path: str, content: Any = None) -> None:
+            self._api.put(path, json=content)
+
+        def patch(self, path: str, content: Any) -> None:
+            self._api.patch(path, json=content)
+  register.py: |
+    """Makes sure that a service is in Keystone: users, roles, catalogue entries.
+
+    What is as it should be stays untouched. A password above all: setting it again would revoke every token of the
+    service that runs.
+
+    Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
+    """
+
+    import json
+    import os
+    import sys
+
+    import keystoneauth1.exceptions
+    import keystoneauth1.identity
+    import keystoneauth1.session
+
+    from administrator import connect, log
+
+
+    def password_works(user, scope, password):
+        auth = keystoneauth1.identity.v3.Password(
+            auth_url=os.environ["AUTH_URL"], user_id=user["id"], password=password, **scope
+        )
+        try:
+            keystoneauth1.session.Session(auth=auth).get_token()
+            return True
+        except keystoneauth1.exceptions.Unauthorized:
+            return False
+
+
+    def ensure(identity, kind, name, new=None, **home):
+        """The one of this name at home there, or else a new one; another service's program may make the same meanwhile."""
+        found = identity.find(kind, name, **home)
+        if found:
+            return found
+        try:
+            made = identity.create(kind, name=name, **home, **(new or {}))
+        except keystoneauth1.exceptions.Conflict:
+            return identity.find(kind, name, **home)
+        log(f"created {kind} {name}")
+        return made
+
+
+    def assign(identity, place, user, role):
+        """Gives a user a role; one that it has already changes nothing."""
+        identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+
+
+    def ensure_options(identity, user, options):
+        """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
+        if not user["enabled"] or not options.items() <= user["options"].items():
+            identity.update("user", user, enabled=True, options=options)
+            log(f"exempted user {user['name']} from rules for people's passwords")
+
+
+    def ensure_user(identity, services, options, wanted):
+        """A user, with its roles and a password that works."""
+        if "domain" in wanted:
+            domain = ensure(identity, "domain", wanted["domain"])
+            scope = dict(domain_id=domain["id"])
+            place = f"/domains/{domain['id']}"
+            home = {}
+        else:
+            domain = services
+            project = ensure(identity, "project", wanted["project"], domain_id=domain["id"])
+            scope = dict(project_id=project["id"])
+            place = f"/projects/{project['id']}"
+            home = dict(default_project_id=project["id"])
+        password = os.environ[wanted["password"]]
+        name = wanted["name"]
+        user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
+        for role in wanted["roles"]:
+            assign(identity, place, user, role)
+        for role in wanted.get("system_roles", []):
+            assign(identity, "/system", user, role)
+        # Before the password is tried, which may have expired, and before it is set, which would make it expire.
+        ensure_options(identity, user, options)
+        if not password_works(user, scope, password):
+            identity.update("user", user, password=password)
+            log(f"set the password of user {name}")
+
+
+    def ensure_service(identity, region, wanted):
+        """A catalogue entry with exactly the endpoints wanted in this region."""
+        known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if known:
+            service = known[0]
+        else:
+            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            log(f"created service {wanted['name']}")
+        for surplus in known[1:]:
+            identity.delete("service", surplus)
+            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+        for interface, url in wanted["endpoints"].items():
+            place = dict(service_id=service["id"], interface=interface, region_id=region)
+            found = identity.list("endpoint", **place)
+            if not found:
+                identity.create("endpoint", url=url, **place)
+                log(f"created endpoint {wanted['type']} {interface} {url}")
+            elif found[0]["url"] != url:
+                identity.update("endpoint", found[0], url=url)
+                log(f"changed endpoint {wanted['type']} {interface} to {url}")
+            for surplus in found[1:]:
+                identity.delete("endpoint", surplus)
+                log(f"deleted endpoint {wanted['type']} {interface} {surplus['url']}")
+        return service
+
+
+    def main(file):
+        with open(file) as opened:
+            wanted = json.load(opened)
+        identity = connect()
+        services = ensure(identity, "domain", wanted["domain"])
+        for role in wanted["roles"]:
+            ensure(identity, "role", role)
+        for user in wanted["users"]:
+            ensure_user(identity, services, wanted["user_options"], user)
+        for service in wanted["services"]:
+            made = ensure_service(identity, wanted["region"], service)
+            if "limits" in service:
+                # It is there for services that have limits.
+                import limits
+
+                limits.tell_endpoint(identity, wanted["region"], made, service["limits"])
+        log("registered")
+
+
+    if __name__ == "__main__":
+        main(sys.argv[1])
+  registration.json: |
+    {
+      "region": "RegionOne",
+      "domain": "service",
+      "roles": [],
+      "user_options": {
+        "ignore_change_password_upon_first_use": true,
+        "ignore_password_expiry": true,
+        "ignore_lockout_failure_attempts": true,
+        "ignore_user_inactivity": true,
+        "multi_factor_auth_enabled": false
+      },
+      "users": [
+        {
+          "name": "blazar",
+          "password": "BLAZAR_PASSWORD",
+          "roles": [
+            "admin",
+            "service"
+          ],
+          "project": "service"
+        }
+      ],
+      "services": [
+        {
+          "type": "reservation",
+          "name": "blazar",
+          "endpoints": {
+            "public": "https://reservation.cloud.example.org/v1",
+            "internal": "http://blazar-api.openstack.svc:1234/v1",
+            "admin": "http://blazar-api.openstack.svc:1234/v1"
+          }
+        }
+      ]
+    }
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-register-programs-c58d39861bf3
+  namespace: openstack
+---
+# kubernetes:core/v1:Service blazar-chart/Service/openstack/blazar-api
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-api
+  namespace: openstack
+spec:
+  ports:
+    - name: api
+      port: 1234
+      protocol: TCP
+      targetPort: api
+  selector:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/name: blazar
+  type: ClusterIP
+---
+# kubernetes:core/v1:ServiceAccount blazar-chart/ServiceAccount/openstack/blazar
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar
+  namespace: openstack
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy blazar-chart/NetworkPolicy/openstack/blazar
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 53
+          protocol: UDP
+        - port: 53
+          protocol: TCP
+    - ports:
+        - port: 3306
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 5672
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 5000
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 1234
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 9696
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 8774
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 8778
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: blazar
+      app.kubernetes.io/name: blazar
+  policyTypes:
+    - Ingress
+    - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy blazar-chart/NetworkPolicy/openstack/blazar-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 1234
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: blazar
+      app.kubernetes.io/name: blazar
+  policyTypes:
+    - Ingress
+---
+# kubernetes:policy/v1:PodDisruptionBudget blazar-chart/PodDisruptionBudget/openstack/blazar-api
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-api
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: blazar
+      app.kubernetes.io/name: blazar
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget blazar-chart/PodDisruptionBudget/openstack/blazar-jobs
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: jobs
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-jobs
+  namespace: openstack
+spec:
+  minAvailable: 3
+  selector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - db-sync
+          - pool
+          - register
+    matchLabels:
+      app.kubernetes.io/instance: blazar
+      app.kubernetes.io/name: blazar
+---
+# kubernetes:policy/v1:PodDisruptionBudget blazar-chart/PodDisruptionBudget/openstack/blazar-manager
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: manager
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-manager
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: manager
+      app.kubernetes.io/instance: blazar
+      app.kubernetes.io/name: blazar
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:core/v1:Secret database-blazar-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+    k8s.mariadb.com/watch: ""
+  name: blazar-database
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:Database database-blazar-database-blazar
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: Database
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar
+  namespace: openstack
+spec:
+  characterSet: utf8mb4
+  cleanupPolicy: Skip
+  collate: utf8mb4_general_ci
+  mariaDbRef:
+    name: database
+  name: blazar
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:Grant database-blazar-grant-blazar-blazar
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: Grant
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-blazar
+  namespace: openstack
+spec:
+  cleanupPolicy: Delete
+  database: blazar
+  grantOption: false
+  host: "%"
+  mariaDbRef:
+    name: database
+  privileges:
+    - ALL PRIVILEGES
+  table: "*"
+  username: blazar
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:User database-blazar-user
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: User
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar
+  namespace: openstack
+spec:
+  cleanupPolicy: Delete
+  host: "%"
+  mariaDbRef:
+    name: database
+  maxUserConnections: 0
+  name: blazar
+  passwordSecretKeyRef:
+    key: password
+    name: blazar-database
+---
+# random:index/randomPassword:RandomPassword database-blazar-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true
+---
+# kubernetes:core/v1:Secret queue-blazar-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+    rabbitmq.com/topology-operator: "true"
+  name: blazar-queue
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# kubernetes:rabbitmq.com/v1beta1:Permission queue-blazar-notifying
+apiVersion: rabbitmq.com/v1beta1
+kind: Permission
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-notifying
+  namespace: openstack
+spec:
+  permissions:
+    configure: .*
+    read: ^(?!notifications\.)
+    write: .*
+  rabbitmqClusterReference:
+    name: queue
+  userReference:
+    name: blazar
+  vhost: ceilometer
+---
+# kubernetes:rabbitmq.com/v1beta1:Permission queue-blazar-permission
+apiVersion: rabbitmq.com/v1beta1
+kind: Permission
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar
+  namespace: openstack
+spec:
+  permissions:
+    configure: .*
+    read: .*
+    write: .*
+  rabbitmqClusterReference:
+    name: queue
+  userReference:
+    name: blazar
+  vhost: blazar
+---
+# kubernetes:rabbitmq.com/v1beta1:Policy queue-blazar-policy
+apiVersion: rabbitmq.com/v1beta1
+kind: Policy
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-quorum
+  namespace: openstack
+spec:
+  applyTo: quorum_queues
+  definition:
+    delivery-limit: 20
+  name: quorum
+  pattern: .*
+  rabbitmqClusterReference:
+    name: queue
+  vhost: blazar
+---
+# kubernetes:rabbitmq.com/v1beta1:User queue-blazar-user
+apiVersion: rabbitmq.com/v1beta1
+kind: User
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar
+  namespace: openstack
+spec:
+  importCredentialsSecret:
+    name: blazar-queue
+  rabbitmqClusterReference:
+    name: queue
+---
+# kubernetes:rabbitmq.com/v1beta1:Vhost queue-blazar-vhost
+apiVersion: rabbitmq.com/v1beta1
+kind: Vhost
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar
+  namespace: openstack
+spec:
+  defaultQueueType: quorum
+  deletionPolicy: retain
+  name: blazar
+  rabbitmqClusterReference:
+    name: queue
+---
+# random:index/randomPassword:RandomPassword queue-blazar-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true
+---
+# kubernetes:core/v1:Secret blazar-keystone-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: keystone
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-keystone
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# random:index/randomPassword:RandomPassword blazar-keystone-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true

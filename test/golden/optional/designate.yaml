@@ -1,0 +1,3310 @@
+# kubernetes:apps/v1:Deployment designate-chart/Deployment/openstack/designate-api
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-api
+  namespace: openstack
+spec:
+  progressDeadlineSeconds: 900
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-designate-keystone: [unknown]
+        genestack.io/secret-designate-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: api
+        app.kubernetes.io/instance: designate
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: designate
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/uwsgi
+            - --http-socket=0.0.0.0:19001
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=designate.api.wsgi:init_application
+            - --processes=2
+            - --threads=2
+            - --master
+            - --need-app
+            - --lazy-apps
+            - --enable-threads
+            - --thunder-lock
+            - --buffer-size=65535
+            - --chunked-input-limit=16777216
+            - "--add-header=Connection: close"
+            - --hook-master-start=unix_signal:15 gracefully_kill_them_all
+            - --worker-reload-mercy=50
+            - --harakiri=300
+            - --log-x-forwarded-for
+          env:
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_DESIGNATE_CONFIG_DIR
+              value: /var/lib/designate
+          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - /programs/no-clients.sh
+                  - "9001"
+          livenessProbe:
+            failureThreshold: 3
+            periodSeconds: 20
+            tcpSocket:
+              port: program
+            timeoutSeconds: 10
+          name: api
+          ports:
+            - containerPort: 19001
+              name: program
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: /healthcheck
+              port: program
+            periodSeconds: 10
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            failureThreshold: 150
+            httpGet:
+              path: /healthcheck
+              port: program
+            periodSeconds: 2
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/designate
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/designate
+              name: state
+        - command:
+            - haproxy
+            - -db
+            - -q
+            - -f
+            - /programs/proxy.cfg
+          env:
+            - name: PORT
+              value: "9001"
+            - name: PROGRAM_PORT
+              value: "19001"
+            - name: REQUESTS
+              value: "4"
+          image: docker.io/library/haproxy:3.0.11
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - -c
+                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+          name: proxy
+          ports:
+            - containerPort: 9001
+              name: api
+          readinessProbe:
+            tcpSocket:
+              port: api
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 5m
+              memory: 16Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - ln
+            - -s
+            - /etc/designate/designate.conf
+            - /var/lib/openstack/etc/designate/api-paste.ini
+            - /var/lib/designate
+          env:
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_DESIGNATE_CONFIG_DIR
+              value: /var/lib/designate
+          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: pipelines
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/designate
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/designate
+              name: state
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: designate
+      terminationGracePeriodSeconds: 60
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: api
+              app.kubernetes.io/instance: designate
+              app.kubernetes.io/name: designate
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: api
+              app.kubernetes.io/instance: designate
+              app.kubernetes.io/name: designate
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: designate-conf-f284a5ecc5db
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: designate-api-programs-4d22c3f427f8
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:apps/v1:Deployment designate-chart/Deployment/openstack/designate-mdns
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: mdns
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
+  name: designate-mdns
+  namespace: openstack
+spec:
+  progressDeadlineSeconds: 900
+  replicas: 2
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: mdns
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-designate-database: [unknown]
+        genestack.io/secret-designate-keystone: [unknown]
+        genestack.io/secret-designate-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: mdns
+        app.kubernetes.io/instance: designate
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: designate
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/designate-mdns
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_DATABASE__MAX_POOL_SIZE
+              value: "2"
+            - name: OS_DATABASE__MAX_OVERFLOW
+              value: "4"
+            - name: OS_DATABASE__POOL_TIMEOUT
+              value: "300"
+          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5
+          livenessProbe:
+            failureThreshold: 3
+            periodSeconds: 20
+            tcpSocket:
+              port: server
+            timeoutSeconds: 10
+          name: mdns
+          ports:
+            - containerPort: 53
+              name: server
+            - containerPort: 53
+              name: server-udp
+              protocol: UDP
+          readinessProbe:
+            failureThreshold: 3
+            periodSeconds: 10
+            tcpSocket:
+              port: server
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            failureThreshold: 150
+            periodSeconds: 2
+            tcpSocket:
+              port: server
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/designate
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/designate
+              name: state
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+        sysctls:
+          - name: net.ipv4.ip_unprivileged_port_start
+            value: "53"
+      serviceAccountName: designate
+      terminationGracePeriodSeconds: 60
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: mdns
+              app.kubernetes.io/instance: designate
+              app.kubernetes.io/name: designate
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: mdns
+              app.kubernetes.io/instance: designate
+              app.kubernetes.io/name: designate
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: designate-conf-f284a5ecc5db
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:apps/v1:StatefulSet designate-chart/StatefulSet/openstack/designate-central
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  labels:
+    app.kubernetes.io/component: central
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
+  name: designate-central
+  namespace: openstack
+spec:
+  podManagementPolicy: Parallel
+  replicas: 2
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: central
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  serviceName: designate-central
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-designate-database: [unknown]
+        genestack.io/secret-designate-keystone: [unknown]
+        genestack.io/secret-designate-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: central
+        app.kubernetes.io/instance: designate
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: designate
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/designate-central
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_DATABASE__MAX_POOL_SIZE
+              value: "2"
+            - name: OS_DATABASE__MAX_OVERFLOW
+              value: "4"
+            - name: OS_DATABASE__POOL_TIMEOUT
+              value: "300"
+            - name: OS_COORDINATION__BACKEND_URL
+              value: mysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate
+          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - alive
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 3
+            periodSeconds: 60
+            timeoutSeconds: 20
+          name: central
+          readinessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 2
+            periodSeconds: 30
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 60
+            periodSeconds: 5
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/designate
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/designate
+              name: state
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: designate
+      terminationGracePeriodSeconds: 75
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: central
+              app.kubernetes.io/instance: designate
+              app.kubernetes.io/name: designate
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: central
+              app.kubernetes.io/instance: designate
+              app.kubernetes.io/name: designate
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: designate-conf-f284a5ecc5db
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: designate-connected-py-3b29902a4fbc
+        - emptyDir: {}
+          name: state
+  updateStrategy:
+    type: RollingUpdate
+---
+# kubernetes:apps/v1:StatefulSet designate-chart/StatefulSet/openstack/designate-nameserver
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  labels:
+    app.kubernetes.io/component: nameserver
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-nameserver
+  namespace: openstack
+spec:
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+  podManagementPolicy: Parallel
+  replicas: 2
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: nameserver
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  serviceName: designate-nameserver
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: nameserver
+        app.kubernetes.io/instance: designate
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: designate
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - /programs/name-server.sh
+            - /var/lib/designate
+            - designate-mdns
+            - catalog.invalid.
+          image: docker.io/internetsystemsconsortium/bind9:9.20
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5
+          livenessProbe:
+            failureThreshold: 3
+            periodSeconds: 20
+            tcpSocket:
+              port: api
+            timeoutSeconds: 10
+          name: nameserver
+          ports:
+            - containerPort: 53
+              name: api
+            - containerPort: 53
+              name: api-udp
+              protocol: UDP
+          readinessProbe:
+            failureThreshold: 3
+            periodSeconds: 10
+            tcpSocket:
+              port: api
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            failureThreshold: 150
+            periodSeconds: 2
+            tcpSocket:
+              port: api
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/designate
+              name: zones
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+        sysctls:
+          - name: net.ipv4.ip_unprivileged_port_start
+            value: "53"
+      serviceAccountName: designate
+      terminationGracePeriodSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: nameserver
+              app.kubernetes.io/instance: designate
+              app.kubernetes.io/name: designate
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: nameserver
+              app.kubernetes.io/instance: designate
+              app.kubernetes.io/name: designate
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: designate-name-server-sh-2db2536d055e
+  updateStrategy:
+    type: RollingUpdate
+  volumeClaimTemplates:
+    - metadata:
+        name: zones
+      spec:
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 1Gi
+---
+# kubernetes:apps/v1:StatefulSet designate-chart/StatefulSet/openstack/designate-producer
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  labels:
+    app.kubernetes.io/component: producer
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
+  name: designate-producer
+  namespace: openstack
+spec:
+  podManagementPolicy: Parallel
+  replicas: 1
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: producer
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  serviceName: designate-producer
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-designate-database: [unknown]
+        genestack.io/secret-designate-keystone: [unknown]
+        genestack.io/secret-designate-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: producer
+        app.kubernetes.io/instance: designate
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: designate
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/designate_producer.py
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_DATABASE__MAX_POOL_SIZE
+              value: "2"
+            - name: OS_DATABASE__MAX_OVERFLOW
+              value: "4"
+            - name: OS_DATABASE__POOL_TIMEOUT
+              value: "300"
+          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - alive
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 3
+            periodSeconds: 60
+            timeoutSeconds: 20
+          name: producer
+          readinessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 2
+            periodSeconds: 30
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 60
+            periodSeconds: 5
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/designate
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/designate
+              name: state
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: designate
+      terminationGracePeriodSeconds: 75
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: producer
+              app.kubernetes.io/instance: designate
+              app.kubernetes.io/name: designate
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: producer
+              app.kubernetes.io/instance: designate
+              app.kubernetes.io/name: designate
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: designate-conf-f284a5ecc5db
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: designate-producer-programs-b0d7df6cf21d
+        - emptyDir: {}
+          name: state
+  updateStrategy:
+    type: RollingUpdate
+---
+# kubernetes:apps/v1:StatefulSet designate-chart/StatefulSet/openstack/designate-worker
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  labels:
+    app.kubernetes.io/component: worker
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
+  name: designate-worker
+  namespace: openstack
+spec:
+  podManagementPolicy: Parallel
+  replicas: 2
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: worker
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  serviceName: designate-worker
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-designate-database: [unknown]
+        genestack.io/secret-designate-keystone: [unknown]
+        genestack.io/secret-designate-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: worker
+        app.kubernetes.io/instance: designate
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: designate
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/designate-worker
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_DATABASE__MAX_POOL_SIZE
+              value: "2"
+            - name: OS_DATABASE__MAX_OVERFLOW
+              value: "4"
+            - name: OS_DATABASE__POOL_TIMEOUT
+              value: "300"
+          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - alive
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 3
+            periodSeconds: 60
+            timeoutSeconds: 20
+          name: worker
+          readinessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 2
+            periodSeconds: 30
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 60
+            periodSeconds: 5
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/designate
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/designate
+              name: state
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: designate
+      terminationGracePeriodSeconds: 75
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: worker
+              app.kubernetes.io/instance: designate
+              app.kubernetes.io/name: designate
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: worker
+              app.kubernetes.io/instance: designate
+              app.kubernetes.io/name: designate
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: designate-conf-f284a5ecc5db
+              - configMap:
+                  name: designate-pool-json-447d5407762c
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: designate-connected-py-3b29902a4fbc
+        - emptyDir: {}
+          name: state
+  updateStrategy:
+    type: RollingUpdate
+---
+# kubernetes:autoscaling/v2:HorizontalPodAutoscaler designate-chart/HorizontalPodAutoscaler/openstack/designate-api
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-api
+  namespace: openstack
+spec:
+  behavior:
+    scaleDown:
+      policies:
+        - periodSeconds: 60
+          type: Pods
+          value: 1
+      stabilizationWindowSeconds: 300
+    scaleUp:
+      policies:
+        - periodSeconds: 60
+          type: Pods
+          value: 2
+      stabilizationWindowSeconds: 0
+  maxReplicas: 10
+  metrics:
+    - resource:
+        name: cpu
+        target:
+          averageUtilization: 80
+          type: Utilization
+      type: Resource
+  minReplicas: 2
+  scaleTargetRef:
+    apiVersion: apps/v1
+    kind: Deployment
+    name: designate-api
+---
+# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-db-sync-9df99da1da4b
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: db-sync
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-db-sync-9df99da1da4b
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-designate-database: [unknown]
+        genestack.io/secret-designate-keystone: [unknown]
+        genestack.io/secret-designate-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: db-sync
+        app.kubernetes.io/instance: designate
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: designate
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/designate_database.py
+            - /etc/designate/pool.json
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: db-sync
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/designate
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/designate
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/designate
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/designate
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: designate
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: designate-conf-f284a5ecc5db
+              - configMap:
+                  name: designate-pool-json-447d5407762c
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: designate-database-py-f34288073fa1
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-register-94739f769a81
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: register
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-register-94739f769a81
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-designate-keystone: [unknown]
+      labels:
+        app.kubernetes.io/component: register
+        app.kubernetes.io/instance: designate
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: designate
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/register.py
+            - /programs/registration.json
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: DESIGNATE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: register
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: DESIGNATE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: designate
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: designate-register-programs-e1fbf5349933
+---
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-4d22c3f427f8
+apiVersion: v1
+data:
+  no-clients.sh: |
+    #!/bin/sh
+    # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
+    set -eu
+    sleep 5
+    # Local port in hexadecimal, and 01 for a connection that is established:
+    # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
+    established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
+    while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  proxy.cfg: |
+    # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
+    # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+
+    global
+      nbthread 1
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
+      log stdout format raw daemon notice
+      # Room for a token and many roles in the headers, as uwsgi has.
+      tune.bufsize 66560
+      # The key of tls.crt is in tls.key.
+      ssl-load-extra-del-ext
+      # Uploads that have begun are finished.
+      hard-stop-after 1h
+
+    defaults
+      mode http
+      log global
+      # A pod that ends would close connections just as clients send the next request on them.
+      option httpclose
+      option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
+      timeout http-request 60s
+      timeout connect 5s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 240s
+      http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
+      # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
+      timeout client 1h
+      timeout server 1h
+
+    listen api
+      bind :"${PORT}" "${TLS[*]}"
+      # The program writes links as its clients come: to it, all come without TLS.
+      http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
+    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+    """
+
+    import importlib
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-api-programs-4d22c3f427f8
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-conf-f284a5ecc5db
+apiVersion: v1
+data:
+  designate.conf: |
+    [DEFAULT]
+    use_stderr = true
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = designate
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = messagingv2
+    retry = 2
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = designate
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = dns
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [network_api:neutron]
+    endpoint_type = internalURL
+
+    [service:api]
+    api_base_uri = https://dns.cloud.example.org
+
+    [service:central]
+    workers = 2
+
+    [service:worker]
+    workers = 2
+    threshold_percentage = 50
+    poll_delay = 1
+    poll_retry_interval = 5
+
+    [service:producer]
+    workers = 1
+
+    [service:mdns]
+    workers = 2
+    listen = 0.0.0.0:53
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-conf-f284a5ecc5db
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-connected-py-3b29902a4fbc
+apiVersion: v1
+data:
+  connected.py: |
+    """Tells whether the processes of this container are connected to a server, from what the kernel knows.
+
+    A process that takes its work from a queue has no port to ask. Nothing is asked of it, nor of the server, when all is well.
+
+    Usage: connected.py ready HOST PORT   succeeds while there is a connection to the port
+           connected.py alive HOST PORT   fails while there is none although the server answers: a restart would help then,
+                                          and not while the server is away
+    """
+
+    import os
+    import socket
+    import sys
+
+    ESTABLISHED = "01"
+
+
+    def sockets_to(port):
+        """Inodes of the established connections to a port of any address, in this network namespace."""
+        for table in ("/proc/net/tcp", "/proc/net/tcp6"):
+            try:
+                with open(table) as lines:
+                    next(lines)
+                    for line in lines:
+                        _, _, remote, state, *_, inode = line.split()[:10]
+                        if state == ESTABLISHED and int(remote.split(":")[1], 16) == port:
+                            yield inode
+            except FileNotFoundError:
+                # A kernel without IPv6.
+                continue
+
+
+    def own_sockets():
+        """Inodes of the sockets of this container's processes, where it shares the node's processes or not."""
+        mine = group_of("self")
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            try:
+                if group_of(process) != mine:
+                    continue
+                for descriptor in os.listdir(f"/proc/{process}/fd"):
+                    target = os.readlink(f"/proc/{process}/fd/{descriptor}")
+                    if target.startswith("socket:["):
+                        yield target[len("socket:[") : -1]
+            except (FileNotFoundError, PermissionError, ProcessLookupError):
+                # It has ended meanwhile, or is another user's.
+                continue
+
+
+    def group_of(process):
+        with open(f"/proc/{process}/cgroup") as file:
+            return file.read()
+
+
+    def connected(port):
+        return not set(sockets_to(port)).isdisjoint(own_sockets())
+
+
+    def answers(host, port):
+        try:
+            socket.create_connection((host, port), timeout=5).close()
+            return True
+        except OSError:
+            return False
+
+
+    def main(question, host, port):
+        port = int(port)
+        if connected(port):
+            return
+        if question == "ready" or answers(host, port):
+            sys.exit(f"no connection to {host}:{port}")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-connected-py-3b29902a4fbc
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-database-py-f34288073fa1
+apiVersion: v1
+data:
+  designate_database.py: |
+    """Brings Designate's tables to the release, and says in them which name servers there are.
+
+    designate-manage looks for the database elsewhere than the services, and needs one of them for the second.
+
+    Usage: designate_database.py POOL [--restored]    POOL: as JSON; its servers are known by names inside the cluster
+                                                      --restored: the name servers may have newer zones than the tables
+
+    KEY in the environment is what the servers sign with, where the pool is not the default one.
+    """
+
+    import json
+    import os
+    import socket
+    import sys
+
+    # Before anything else: it makes threads green.
+    import designate.cmd
+    import designate.conf
+    import sqlalchemy
+    from designate import objects, rpc, utils
+    from designate.central.service import Service
+    from designate.manage.database import DatabaseCommands
+    from designate.manage.pool import PoolCommands
+    from oslo_db import options
+
+
+    class Pool(PoolCommands):
+        def _setup(self, *_: bool) -> None:
+            self.central_api = Service()
+            self.central_api.notifier = rpc.get_notifier("central")
+
+        def _get_pool(self, pool_data: dict) -> objects.Pool:
+            """The service would wrap a PoolNotFound for its way through the queue."""
+            key = "id" if "id" in pool_data else "name"
+            return self.central_api.storage.find_pool(self.context, {key: pool_data[key]})
+
+        def _update_zones(self, pool: objects.Pool) -> None:
+            """It would give every zone the pool's masters, and so take their own from secondary zones."""
+
+        def _create_or_update_pool(self, pool_data: dict) -> None:
+            super()._create_or_update_pool(pool_data)
+            if "KEY" in os.environ:
+                name = pool_data["catalog_zone"]["catalog_zone_fqdn"].rstrip(".")
+                self._set_key(self._get_pool(pool_data), name, os.environ["KEY"])
+
+        def _set_key(self, pool: objects.Pool, name: str, secret: str) -> None:
+            storage = self.central_api.storage
+            for old in storage.find_tsigkeys(self.context, {"name": name}):
+                storage.delete_tsigkey(self.context, old.id)
+            key = objects.TsigKey(name=name, algorithm="hmac-sha256", secret=secret, scope="POOL", resource_id=pool.id)
+            storage.create_tsigkey(self.context, key)
+
+        @staticmethod
+        def _load_config(filename: str) -> list[dict]:
+            with open(filename) as file:
+                pool = json.load(file)
+            for server in [*pool["nameservers"], *(target["options"] for target in pool["targets"])]:
+                server["host"] = address_of(server["host"])
+            return [pool]
+
+
+    def address_of(host: str) -> str:
+        """Designate's programs cannot tell each other of names. That of a Service stays as long as the Service."""
+        [(*_, (address, *_)), *_] = socket.getaddrinfo(host, None)
+        return address
+
+
+    def renew_zones(connection: str) -> None:
+        """Servers keep a zone whose serial number is higher than that of what they are offered."""
+        with sqlalchemy.create_engine(connection).begin() as transaction:
+            # designate-producer looks for it, and gives them the time.
+            transaction.execute(sqlalchemy.text("UPDATE zones SET increment_serial = 1 WHERE deleted = '0'"))
+
+
+    def main(pool: str, *words: str) -> None:
+        utils.read_config("designate", sys.argv[:1])
+        configuration = designate.conf.CONF
+        options.set_defaults(configuration)
+        DatabaseCommands().sync(configuration.database.connection)
+        Pool().update(pool, delete=False)
+        if "--restored" in words:
+            renew_zones(configuration.database.connection)
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-database-py-f34288073fa1
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-name-server-sh-2db2536d055e
+apiVersion: v1
+data:
+  name-server.sh: |
+    #!/bin/sh
+    # Answers for the zones that a catalog zone names (RFC 9432), and keeps them.
+    #
+    #   name-server.sh FOLDER SOURCE CATALOG      SOURCE: host that has all of them, on port 53
+    #
+    # KEY in the environment signs what it asks there.
+    set -eu
+    folder=$1 source=$2 catalog=$3
+
+    until address=$(getent hosts "$source"); do sleep 1; done
+    # BIND takes no name there.
+    address=${address%%[ 	]*}
+    cat >/tmp/named.conf <<END
+    options {
+      directory "$folder";
+      pid-file none;
+      session-keyfile none;
+      listen-on-v6 { any; };
+      recursion no;
+      notify no;
+      dnssec-validation no;
+      allow-transfer { none; };
+      # Designate speaks from the addresses of its pods. Whoever else does makes the server ask for what is new, no more.
+      allow-notify { any; };
+      # Seconds between attempts to reach Designate, which may be away.
+      min-retry-time 5;
+      max-retry-time 10;
+      catalog-zones { zone "$catalog" default-primaries { $address; } zone-directory "$folder" min-update-interval 1; };
+    };
+    controls { };
+    zone "$catalog" { type secondary; file "catalog"; primaries { $address; }; };
+    END
+    [ -z "${KEY:-}" ] || cat >>/tmp/named.conf <<END
+    key "$catalog" { algorithm hmac-sha256; secret "$KEY"; };
+    server $address { keys "$catalog"; };
+    END
+    exec named -g -c /tmp/named.conf
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-name-server-sh-2db2536d055e
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-pool-json-447d5407762c
+apiVersion: v1
+data:
+  pool.json: |
+    {
+      "name": "default",
+      "id": "794ccc2c-d751-44fe-b57f-8894c9f5c842",
+      "description": "Name servers of the stack",
+      "attributes": {
+        "pool": "default"
+      },
+      "ns_records": [
+        {
+          "hostname": "ns.cloud.example.org.",
+          "priority": 1
+        }
+      ],
+      "nameservers": [
+        {
+          "host": "designate-nameserver-0.openstack.svc",
+          "port": 53
+        },
+        {
+          "host": "designate-nameserver-1.openstack.svc",
+          "port": 53
+        }
+      ],
+      "targets": [
+        {
+          "type": "bind9",
+          "masters": [],
+          "options": {
+            "host": "designate-nameserver-0.openstack.svc",
+            "port": 53
+          }
+        },
+        {
+          "type": "bind9",
+          "masters": [],
+          "options": {
+            "host": "designate-nameserver-1.openstack.svc",
+            "port": 53
+          }
+        }
+      ],
+      "also_notifies": [],
+      "catalog_zone": {
+        "catalog_zone_fqdn": "catalog.invalid.",
+        "catalog_zone_refresh": 60
+      }
+    }
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-pool-json-447d5407762c
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-producer-programs-b0d7df6cf21d
+apiVersion: v1
+data:
+  connected.py: |
+    """Tells whether the processes of this container are connected to a server, from what the kernel knows.
+
+    A process that takes its work from a queue has no port to ask. Nothing is asked of it, nor of the server, when all is well.
+
+    Usage: connected.py ready HOST PORT   succeeds while there is a connection to the port
+           connected.py alive HOST PORT   fails while there is none although the server answers: a restart would help then,
+                                          and not while the server is away
+    """
+
+    import os
+    import socket
+    import sys
+
+    ESTABLISHED = "01"
+
+
+    def sockets_to(port):
+        """Inodes of the established connections to a port of any address, in this network namespace."""
+        for table in ("/proc/net/tcp", "/proc/net/tcp6"):
+            try:
+                with open(table) as lines:
+                    next(lines)
+                    for line in lines:
+                        _, _, remote, state, *_, inode = line.split()[:10]
+                        if state == ESTABLISHED and int(remote.split(":")[1], 16) == port:
+                            yield inode
+            except FileNotFoundError:
+                # A kernel without IPv6.
+                continue
+
+
+    def own_sockets():
+        """Inodes of the sockets of this container's processes, where it shares the node's processes or not."""
+        mine = group_of("self")
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            try:
+                if group_of(process) != mine:
+                    continue
+                for descriptor in os.listdir(f"/proc/{process}/fd"):
+                    target = os.readlink(f"/proc/{process}/fd/{descriptor}")
+                    if target.startswith("socket:["):
+                        yield target[len("socket:[") : -1]
+            except (FileNotFoundError, PermissionError, ProcessLookupError):
+                # It has ended meanwhile, or is another user's.
+                continue
+
+
+    def group_of(process):
+        with open(f"/proc/{process}/cgroup") as file:
+            return file.read()
+
+
+    def connected(port):
+        return not set(sockets_to(port)).isdisjoint(own_sockets())
+
+
+    def answers(host, port):
+        try:
+            socket.create_connection((host, port), timeout=5).close()
+            return True
+        except OSError:
+            return False
+
+
+    def main(question, host, port):
+        port = int(port)
+        if connected(port):
+            return
+        if question == "ready" or answers(host, port):
+            sys.exit(f"no connection to {host}:{port}")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+  designate_producer.py: |
+    """Runs designate-producer, whose periodic tasks go on after an error.
+
+    In 2024.1 the first error, such as a call that times out, ends a task while the process runs on. No change of any zone reaches
+    the name servers after that. 2025.1 does not call the method that is replaced here.
+    """
+
+    from collections.abc import Callable
+
+    from designate.cmd import producer
+    from oslo_service.threadgroup import ThreadGroup
+
+
+    def add_timer(group: ThreadGroup, interval: int, task: Callable[[], None]) -> object:
+        return group.add_timer_args(interval, task, stop_on_exception=False)
+
+
+    ThreadGroup.add_timer = add_timer
+    producer.main()
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-producer-programs-b0d7df6cf21d
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-register-programs-e1fbf5349933
+apiVersion: v1
+data:
+  administrator.py: |
+    """The cloud as its administrator sees it, for the programs that prepare it."""
+
+    import os
+    import sys
+    import time
+
+    import keystoneauth1.exceptions
+    import keystoneauth1.identity
+    import keystoneauth1.session
+
+    from identity import Identity
+
+
+    def log(text):
+        print(text, flush=True)
+
+
+    def connect():
+        """Keystone's API as user admin; waits for a Keystone that does not answer yet."""
+        url = os.environ["AUTH_URL"]
+        auth = keystoneauth1.identity.v3.Password(
+            auth_url=url,
+            username="admin",
+            password=os.environ["ADMIN_PASSWORD"],
+            project_name="admin",
+            user_domain_name="Default",
+            project_domain_name="Default",
+        )
+        session = keystoneauth1.session.Session(auth=auth)
+        for _ in range(30):
+            try:
+                session.get_token()
+                return Identity(session, url)
+            except keystoneauth1.exceptions.Unauthorized as error:
+                remedy = "give admin the password that its Secret holds"
+                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+            except keystoneauth1.exceptions.ClientException as error:
+                log(f"waiting for Keystone: {error}")
+                time.sleep(5)
+        sys.exit("Keystone did not answer")
+  identity.py: |
+    """Keystone's API for the programs that prepare the cloud.
+
+    By keystoneauth1, which the images of all services have; openstacksdk is in some only.
+    """
+
+    from typing import Any
+
+    import keystoneauth1.adapter
+    import keystoneauth1.exceptions
+    import keystoneauth1.session
+
+    # As Keystone tells it: {"id": ..., "name": ...}
+    Entity = dict[str, Any]
+
+
+    class Identity:
+        def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            # A pod of Keystone's that is just replaced is no reason to fail.
+            self._api = keystoneauth1.adapter.Adapter(
+                session, endpoint_override=url, connect_retries=5, status_code_retries=5
+            )
+
+        def list(self, kind: str, **wanted: str) -> list[Entity]:
+            """All users, services or the like that have these values."""
+            return self._api.get(f"/{kind}s", params=wanted).json()[f"{kind}s"]
+
+        def find(self, kind: str, name: str, **wanted: str) -> Entity | None:
+            """The one of this name. Keystone makes no difference between capitals and small letters."""
+            return next(iter(self.list(kind, name=name, **wanted)), None)
+
+        def create(self, kind: str, **values: Any) -> Entity:
+            return self._api.post(f"/{kind}s", json={kind: values}).json()[kind]
+
+        def update(self, kind: str, one: Entity, **values: Any) -> None:
+            self.patch(f"/{kind}s/{one['id']}", {kind: values})
+
+        def delete(self, kind: str, one: Entity) -> None:
+            self._api.delete(f"/{kind}s/{one['id']}")
+
+        def get(self, path: str) -> Any:
+            """What is there, or None."""
+            try:
+                return self._api.get(path).json()
+            except keystoneauth1.exceptions.NotFound:
+                return None
+
+        def put(self, path: str, content: Any = None) -> None:
+            self._api.put(path, json=content)
+
+        def patch(self, path: str, content: Any) -> None:
+            self._api.patch(path, json=content)
+  register.py: |
+    """Makes sure that a service is in Keystone: users, roles, catalogue entries.
+
+    What is as it should be stays untouched. A password above all: setting it again would revoke every token of the
+    service that runs.
+
+    Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
+    """
+
+    import json
+    import os
+    import sys
+
+    import keystoneauth1.exceptions
+    import keystoneauth1.identity
+    import keystoneauth1.session
+
+    from administrator import connect, log
+
+
+    def password_works(user, scope, password):
+        auth = keystoneauth1.identity.v3.Password(
+            auth_url=os.environ["AUTH_URL"], user_id=user["id"], password=password, **scope
+        )
+        try:
+            keystoneauth1.session.Session(auth=auth).get_token()
+            return True
+        except keystoneauth1.exceptions.Unauthorized:
+            return False
+
+
+    def ensure(identity, kind, name, new=None, **home):
+        """The one of this name at home there, or else a new one; another service's program may make the same meanwhile."""
+        found = identity.find(kind, name, **home)
+        if found:
+            return found
+        try:
+            made = identity.create(kind, name=name, **home, **(new or {}))
+        except keystoneauth1.exceptions.Conflict:
+            return identity.find(kind, name, **home)
+        log(f"created {kind} {name}")
+        return made
+
+
+    def assign(identity, place, user, role):
+        """Gives a user a role; one that it has already changes nothing."""
+        identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+
+
+    def ensure_options(identity, user, options):
+        """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
+        if not user["enabled"] or not options.items() <= user["options"].items():
+            identity.update("user", user, enabled=True, options=options)
+            log(f"exempted user {user['name']} from rules for people's passwords")
+
+
+    def ensure_user(identity, services, options, wanted):
+        """A user, with its roles and a password that works."""
+        if "domain" in wanted:
+            domain = ensure(identity, "domain", wanted["domain"])
+            scope = dict(domain_id=domain["id"])
+            place = f"/domains/{domain['id']}"
+            home = {}
+        else:
+            domain = services
+            project = ensure(identity, "project", wanted["project"], domain_id=domain["id"])
+            scope = dict(project_id=project["id"])
+            place = f"/projects/{project['id']}"
+            home = dict(default_project_id=project["id"])
+        password = os.environ[wanted["password"]]
+        name = wanted["name"]
+        user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
+        for role in wanted["roles"]:
+            assign(identity, place, user, role)
+        for role in wanted.get("system_roles", []):
+            assign(identity, "/system", user, role)
+        # Before the password is tried, which may have expired, and before it is set, which would make it expire.
+        ensure_options(identity, user, options)
+        if not password_works(user, scope, password):
+            identity.update("user", user, password=password)
+            log(f"set the password of user {name}")
+
+
+    def ensure_service(identity, region, wanted):
+        """A catalogue entry with exactly the endpoints wanted in this region."""
+        known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if known:
+            service = known[0]
+        else:
+            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            log(f"created service {wanted['name']}")
+        for surplus in known[1:]:
+            identity.delete("service", surplus)
+            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+        for interface, url in wanted["endpoints"].items():
+            place = dict(service_id=service["id"], interface=interface, region_id=region)
+            found = identity.list("endpoint", **place)
+            if not found:
+                identity.create("endpoint", url=url, **place)
+                log(f"created endpoint {wanted['type']} {interface} {url}")
+            elif found[0]["url"] != url:
+                identity.update("endpoint", found[0], url=url)
+                log(f"changed endpoint {wanted['type']} {interface} to {url}")
+            for surplus in found[1:]:
+                identity.delete("endpoint", surplus)
+                log(f"deleted endpoint {wanted['type']} {interface} {surplus['url']}")
+        return service
+
+
+    def main(file):
+        with open(file) as opened:
+            wanted = json.load(opened)
+        identity = connect()
+        services = ensure(identity, "domain", wanted["domain"])
+        for role in wanted["roles"]:
+            ensure(identity, "role", role)
+        for user in wanted["users"]:
+            ensure_user(identity, services, wanted["user_options"], user)
+        for service in wanted["services"]:
+            made = ensure_service(identity, wanted["region"], service)
+            if "limits" in service:
+                # It is there for services that have limits.
+                import limits
+
+                limits.tell_endpoint(identity, wanted["region"], made, service["limits"])
+        log("registered")
+
+
+    if __name__ == "__main__":
+        main(sys.argv[1])
+  registration.json: |
+    {
+      "region": "RegionOne",
+      "domain": "service",
+      "roles": [],
+      "user_options": {
+        "ignore_change_password_upon_first_use": true,
+        "ignore_password_expiry": true,
+        "ignore_lockout_failure_attempts": true,
+        "ignore_user_inactivity": true,
+        "multi_factor_auth_enabled": false
+      },
+      "users": [
+        {
+          "name": "designate",
+          "password": "DESIGNATE_PASSWORD",
+          "roles": [
+            "admin",
+            "service"
+          ],
+          "project": "service"
+        }
+      ],
+      "services": [
+        {
+          "type": "dns",
+          "name": "designate",
+          "endpoints": {
+            "public": "https://dns.cloud.example.org",
+            "internal": "http://designate-api.openstack.svc:9001",
+            "admin": "http://designate-api.openstack.svc:9001"
+          }
+        }
+      ]
+    }
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-register-programs-e1fbf5349933
+  namespace: openstack
+---
+# kubernetes:core/v1:Service designate-chart/Service/openstack/designate-api
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-api
+  namespace: openstack
+spec:
+  ports:
+    - name: api
+      port: 9001
+      protocol: TCP
+      targetPort: api
+  selector:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/name: designate
+  type: ClusterIP
+---
+# kubernetes:core/v1:Service designate-chart/Service/openstack/designate-mdns
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: mdns
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-mdns
+  namespace: openstack
+spec:
+  ports:
+    - name: server
+      port: 53
+      protocol: TCP
+      targetPort: server
+    - name: server-udp
+      port: 53
+      protocol: UDP
+      targetPort: server-udp
+  selector:
+    app.kubernetes.io/component: mdns
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/name: designate
+  type: ClusterIP
+---
+# kubernetes:core/v1:Service designate-chart/Service/openstack/designate-nameserver
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: nameserver
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-nameserver
+  namespace: openstack
+spec:
+  clusterIP: None
+  ports:
+    - name: api
+      port: 53
+      protocol: TCP
+      targetPort: api
+    - name: api-udp
+      port: 53
+      protocol: UDP
+      targetPort: api-udp
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: nameserver
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/name: designate
+---
+# kubernetes:core/v1:Service designate-chart/Service/openstack/designate-nameserver-0
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: nameserver
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-nameserver-0
+  namespace: openstack
+spec:
+  ports:
+    - name: api
+      port: 53
+      protocol: TCP
+      targetPort: api
+    - name: api-udp
+      port: 53
+      protocol: UDP
+      targetPort: api-udp
+  selector:
+    app.kubernetes.io/component: nameserver
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/name: designate
+    statefulset.kubernetes.io/pod-name: designate-nameserver-0
+  type: ClusterIP
+---
+# kubernetes:core/v1:Service designate-chart/Service/openstack/designate-nameserver-1
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: nameserver
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-nameserver-1
+  namespace: openstack
+spec:
+  ports:
+    - name: api
+      port: 53
+      protocol: TCP
+      targetPort: api
+    - name: api-udp
+      port: 53
+      protocol: UDP
+      targetPort: api-udp
+  selector:
+    app.kubernetes.io/component: nameserver
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/name: designate
+    statefulset.kubernetes.io/pod-name: designate-nameserver-1
+  type: ClusterIP
+---
+# kubernetes:core/v1:Service designate-chart/Service/openstack/designate-nameserver-public
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: nameserver
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-nameserver-public
+  namespace: openstack
+spec:
+  ports:
+    - name: api
+      port: 53
+      protocol: TCP
+      targetPort: api
+    - name: api-udp
+      port: 53
+      protocol: UDP
+      targetPort: api-udp
+  selector:
+    app.kubernetes.io/component: nameserver
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/name: designate
+  type: LoadBalancer
+---
+# kubernetes:core/v1:ServiceAccount designate-chart/ServiceAccount/openstack/designate
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate
+  namespace: openstack
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy designate-chart/NetworkPolicy/openstack/designate
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 53
+          protocol: UDP
+        - port: 53
+          protocol: TCP
+    - ports:
+        - port: 3306
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 5672
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 5000
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 9001
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 53
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 9696
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  policyTypes:
+    - Ingress
+    - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy designate-chart/NetworkPolicy/openstack/designate-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 9001
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy designate-chart/NetworkPolicy/openstack/designate-mdns
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: mdns
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-mdns
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: designate
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: designate
+      ports:
+        - port: 53
+          protocol: TCP
+        - port: 53
+          protocol: UDP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: mdns
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy designate-chart/NetworkPolicy/openstack/designate-nameserver
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: nameserver
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-nameserver
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 53
+          protocol: TCP
+        - port: 53
+          protocol: UDP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: nameserver
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  policyTypes:
+    - Ingress
+---
+# kubernetes:policy/v1:PodDisruptionBudget designate-chart/PodDisruptionBudget/openstack/designate-api
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-api
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget designate-chart/PodDisruptionBudget/openstack/designate-central
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: central
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-central
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: central
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget designate-chart/PodDisruptionBudget/openstack/designate-jobs
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: jobs
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-jobs
+  namespace: openstack
+spec:
+  minAvailable: 2
+  selector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - db-sync
+          - register
+    matchLabels:
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+---
+# kubernetes:policy/v1:PodDisruptionBudget designate-chart/PodDisruptionBudget/openstack/designate-mdns
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: mdns
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-mdns
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: mdns
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget designate-chart/PodDisruptionBudget/openstack/designate-nameserver
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: nameserver
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-nameserver
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: nameserver
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget designate-chart/PodDisruptionBudget/openstack/designate-producer
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: producer
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-producer
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: producer
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget designate-chart/PodDisruptionBudget/openstack/designate-worker
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: worker
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-worker
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: worker
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:core/v1:Secret database-designate-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+    k8s.mariadb.com/watch: ""
+  name: designate-database
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:Database database-designate-database-designate
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: Database
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate
+  namespace: openstack
+spec:
+  characterSet: utf8mb4
+  cleanupPolicy: Skip
+  collate: utf8mb4_general_ci
+  mariaDbRef:
+    name: database
+  name: designate
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:Grant database-designate-grant-designate-designate
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: Grant
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-designate
+  namespace: openstack
+spec:
+  cleanupPolicy: Delete
+  database: designate
+  grantOption: false
+  host: "%"
+  mariaDbRef:
+    name: database
+  privileges:
+    - ALL PRIVILEGES
+  table: "*"
+  username: designate
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:User database-designate-user
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: User
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate
+  namespace: openstack
+spec:
+  cleanupPolicy: Delete
+  host: "%"
+  mariaDbRef:
+    name: database
+  maxUserConnections: 0
+  name: designate
+  passwordSecretKeyRef:
+    key: password
+    name: designate-database
+---
+# random:index/randomPassword:RandomPassword database-designate-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true
+---
+# kubernetes:core/v1:Secret queue-designate-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+    rabbitmq.com/topology-operator: "true"
+  name: designate-queue
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# kubernetes:rabbitmq.com/v1beta1:Permission queue-designate-notifying
+apiVersion: rabbitmq.com/v1beta1
+kind: Permission
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-notifying
+  namespace: openstack
+spec:
+  permissions:
+    configure: .*
+    read: ^(?!notifications\.)
+    write: .*
+  rabbitmqClusterReference:
+    name: queue
+  userReference:
+    name: designate
+  vhost: ceilometer
+---
+# kubernetes:rabbitmq.com/v1beta1:Permission queue-designate-permission
+apiVersion: rabbitmq.com/v1beta1
+kind: Permission
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate
+  namespace: openstack
+spec:
+  permissions:
+    configure: .*
+    read: .*
+    write: .*
+  rabbitmqClusterReference:
+    name: queue
+  userReference:
+    name: designate
+  vhost: designate
+---
+# kubernetes:rabbitmq.com/v1beta1:Policy queue-designate-policy
+apiVersion: rabbitmq.com/v1beta1
+kind: Policy
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-quorum
+  namespace: openstack
+spec:
+  applyTo: quorum_queues
+  definition:
+    delivery-limit: 20
+  name: quorum
+  pattern: .*
+  rabbitmqClusterReference:
+    name: queue
+  vhost: designate
+---
+# kubernetes:rabbitmq.com/v1beta1:User queue-designate-user
+apiVersion: rabbitmq.com/v1beta1
+kind: User
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate
+  namespace: openstack
+spec:
+  importCredentialsSecret:
+    name: designate-queue
+  rabbitmqClusterReference:
+    name: queue
+---
+# kubernetes:rabbitmq.com/v1beta1:Vhost queue-designate-vhost
+apiVersion: rabbitmq.com/v1beta1
+kind: Vhost
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate
+  namespace: openstack
+spec:
+  defaultQueueType: quorum
+  deletionPolicy: retain
+  name: designate
+  rabbitmqClusterReference:
+    name: queue
+---
+# random:index/randomPassword:RandomPassword queue-designate-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true
+---
+# kubernetes:core/v1:Secret designate-keystone-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: keystone
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-keystone
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# random:index/randomPassword:RandomPassword designate-keystone-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true

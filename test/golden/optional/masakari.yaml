@@ -1,0 +1,2710 @@
+# kubernetes:apps/v1:DaemonSet masakari-chart/DaemonSet/openstack/masakari-instancemonitor
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  labels:
+    app.kubernetes.io/component: instancemonitor
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-instancemonitor
+  namespace: openstack
+spec:
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: instancemonitor
+      app.kubernetes.io/instance: masakari
+      app.kubernetes.io/name: masakari
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-masakari-monitor: [unknown]
+      labels:
+        app.kubernetes.io/component: instancemonitor
+        app.kubernetes.io/instance: masakari
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: masakari
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/masakari-instancemonitor
+            - --config-file=/etc/masakari/masakarimonitors.conf
+          env:
+            - name: OS_DEFAULT__HOSTNAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            - name: OS_API__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-monitor
+          image: ghcr.io/rackerlabs/genestack-images/masakari-monitors:2024.1-latest
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - grep
+                - -q
+                - /run/libvirt/libvirt-sock-ro
+                - /proc/net/unix
+            failureThreshold: 3
+            periodSeconds: 60
+            timeoutSeconds: 20
+          name: instancemonitor
+          readinessProbe:
+            exec:
+              command:
+                - grep
+                - -q
+                - /run/libvirt/libvirt-sock-ro
+                - /proc/net/unix
+            failureThreshold: 2
+            periodSeconds: 30
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            exec:
+              command:
+                - grep
+                - -q
+                - /run/libvirt/libvirt-sock-ro
+                - /proc/net/unix
+            failureThreshold: 60
+            periodSeconds: 5
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/masakari
+              name: config
+              readOnly: true
+            - mountPath: /run/libvirt
+              name: libvirt
+              readOnly: true
+            - mountPath: /var/lib/masakari
+              name: state
+      enableServiceLinks: false
+      nodeSelector:
+        openstack-compute-node: enabled
+      priorityClassName: openstack-infrastructure
+      securityContext:
+        fsGroup: 65534
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 65534
+        runAsNonRoot: true
+        runAsUser: 65534
+        seLinuxOptions:
+          type: spc_t
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: masakari
+      terminationGracePeriodSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: masakari-masakarimonitors-conf-870a4d806638
+        - hostPath:
+            path: /run/libvirt
+            type: DirectoryOrCreate
+          name: libvirt
+        - emptyDir: {}
+          name: state
+  updateStrategy:
+    rollingUpdate:
+      maxSurge: 0
+      maxUnavailable: 20%
+    type: RollingUpdate
+---
+# kubernetes:apps/v1:Deployment masakari-chart/Deployment/openstack/masakari-api
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-api
+  namespace: openstack
+spec:
+  progressDeadlineSeconds: 900
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: masakari
+      app.kubernetes.io/name: masakari
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-masakari-database: [unknown]
+        genestack.io/secret-masakari-keystone: [unknown]
+        genestack.io/secret-masakari-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: api
+        app.kubernetes.io/instance: masakari
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: masakari
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/uwsgi
+            - --http-socket=0.0.0.0:25868
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=masakari.cmd.api:initialize_application
+            - --processes=2
+            - --threads=1
+            - --master
+            - --need-app
+            - --lazy-apps
+            - --enable-threads
+            - --thunder-lock
+            - --buffer-size=65535
+            - --chunked-input-limit=16777216
+            - "--add-header=Connection: close"
+            - --hook-master-start=unix_signal:15 gracefully_kill_them_all
+            - --worker-reload-mercy=50
+            - --harakiri=300
+            - --log-x-forwarded-for
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
+            - name: OS_DEFAULT__OS_PRIVILEGED_USER_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: OS_MASAKARI_CONFIG_DIR
+              value: /var/lib/masakari
+          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - /programs/no-clients.sh
+                  - "15868"
+          livenessProbe:
+            failureThreshold: 3
+            periodSeconds: 20
+            tcpSocket:
+              port: program
+            timeoutSeconds: 10
+          name: api
+          ports:
+            - containerPort: 25868
+              name: program
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: /
+              port: program
+            periodSeconds: 10
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            failureThreshold: 150
+            httpGet:
+              path: /
+              port: program
+            periodSeconds: 2
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/masakari
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/masakari
+              name: state
+        - command:
+            - haproxy
+            - -db
+            - -q
+            - -f
+            - /programs/proxy.cfg
+          env:
+            - name: PORT
+              value: "15868"
+            - name: PROGRAM_PORT
+              value: "25868"
+            - name: REQUESTS
+              value: "2"
+          image: docker.io/library/haproxy:3.0.11
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - -c
+                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+          name: proxy
+          ports:
+            - containerPort: 15868
+              name: api
+          readinessProbe:
+            tcpSocket:
+              port: api
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 5m
+              memory: 16Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - ln
+            - -s
+            - /etc/masakari/masakari.conf
+            - /var/lib/openstack/etc/masakari/api-paste.ini
+            - /var/lib/masakari
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
+            - name: OS_DEFAULT__OS_PRIVILEGED_USER_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: OS_MASAKARI_CONFIG_DIR
+              value: /var/lib/masakari
+          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: pipelines
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/masakari
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/masakari
+              name: state
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: masakari
+      terminationGracePeriodSeconds: 60
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: api
+              app.kubernetes.io/instance: masakari
+              app.kubernetes.io/name: masakari
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: api
+              app.kubernetes.io/instance: masakari
+              app.kubernetes.io/name: masakari
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: masakari-conf-1bbd1aeb687a
+              - configMap:
+                  name: masakari-masakarimonitors-conf-870a4d806638
+              - configMap:
+                  name: masakari-policy-yaml-581820935145
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: masakari-api-programs-4d22c3f427f8
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:apps/v1:Deployment masakari-chart/Deployment/openstack/masakari-hostmonitor
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: hostmonitor
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
+  name: masakari-hostmonitor
+  namespace: openstack
+spec:
+  progressDeadlineSeconds: 900
+  replicas: 2
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: hostmonitor
+      app.kubernetes.io/instance: masakari
+      app.kubernetes.io/name: masakari
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-masakari-keystone: [unknown]
+        genestack.io/secret-masakari-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: hostmonitor
+        app.kubernetes.io/instance: masakari
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: masakari
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/lost_nodes.py
+            - /etc/masakari/masakari.conf
+            - RegionOne
+          env:
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - sh
+                - -c
+                - test -n "$(find /tmp/tried -mmin -2)"
+            failureThreshold: 3
+            periodSeconds: 60
+            timeoutSeconds: 20
+          name: hostmonitor
+          readinessProbe:
+            exec:
+              command:
+                - sh
+                - -c
+                - test -n "$(find /tmp/watched -mmin -2)"
+            failureThreshold: 2
+            periodSeconds: 30
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            exec:
+              command:
+                - sh
+                - -c
+                - test -n "$(find /tmp/watched -mmin -2)"
+            failureThreshold: 60
+            periodSeconds: 5
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/masakari
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/masakari
+              name: state
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: masakari-hostmonitor
+      terminationGracePeriodSeconds: 60
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: hostmonitor
+              app.kubernetes.io/instance: masakari
+              app.kubernetes.io/name: masakari
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: hostmonitor
+              app.kubernetes.io/instance: masakari
+              app.kubernetes.io/name: masakari
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: masakari-conf-1bbd1aeb687a
+              - configMap:
+                  name: masakari-masakarimonitors-conf-870a4d806638
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: masakari-hostmonitor-programs-c5a7695504c7
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:apps/v1:StatefulSet masakari-chart/StatefulSet/openstack/masakari-engine
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  labels:
+    app.kubernetes.io/component: engine
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
+  name: masakari-engine
+  namespace: openstack
+spec:
+  podManagementPolicy: Parallel
+  replicas: 2
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: engine
+      app.kubernetes.io/instance: masakari
+      app.kubernetes.io/name: masakari
+  serviceName: masakari-engine
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-masakari-database: [unknown]
+        genestack.io/secret-masakari-keystone: [unknown]
+        genestack.io/secret-masakari-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: engine
+        app.kubernetes.io/instance: masakari
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: masakari
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/masakari-engine
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: OS_DEFAULT__OS_PRIVILEGED_USER_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - alive
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 3
+            periodSeconds: 60
+            timeoutSeconds: 20
+          name: engine
+          readinessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 2
+            periodSeconds: 30
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - queue.openstack.svc
+                - "5672"
+            failureThreshold: 60
+            periodSeconds: 5
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/masakari
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/masakari
+              name: state
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: masakari
+      terminationGracePeriodSeconds: 75
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: engine
+              app.kubernetes.io/instance: masakari
+              app.kubernetes.io/name: masakari
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: engine
+              app.kubernetes.io/instance: masakari
+              app.kubernetes.io/name: masakari
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: masakari-conf-1bbd1aeb687a
+              - configMap:
+                  name: masakari-masakarimonitors-conf-870a4d806638
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: masakari-connected-py-3b29902a4fbc
+        - emptyDir: {}
+          name: state
+  updateStrategy:
+    type: RollingUpdate
+---
+# kubernetes:autoscaling/v2:HorizontalPodAutoscaler masakari-chart/HorizontalPodAutoscaler/openstack/masakari-api
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-api
+  namespace: openstack
+spec:
+  behavior:
+    scaleDown:
+      policies:
+        - periodSeconds: 60
+          type: Pods
+          value: 1
+      stabilizationWindowSeconds: 300
+    scaleUp:
+      policies:
+        - periodSeconds: 60
+          type: Pods
+          value: 2
+      stabilizationWindowSeconds: 0
+  maxReplicas: 10
+  metrics:
+    - resource:
+        name: cpu
+        target:
+          averageUtilization: 80
+          type: Utilization
+      type: Resource
+  minReplicas: 2
+  scaleTargetRef:
+    apiVersion: apps/v1
+    kind: Deployment
+    name: masakari-api
+---
+# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-db-sync-c10b3d46988c
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: db-sync
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-db-sync-c10b3d46988c
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-masakari-database: [unknown]
+        genestack.io/secret-masakari-keystone: [unknown]
+        genestack.io/secret-masakari-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: db-sync
+        app.kubernetes.io/instance: masakari
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: masakari
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/masakari-manage
+            - db
+            - sync
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: db-sync
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/masakari
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/masakari
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/masakari
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/masakari
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: masakari
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: masakari-conf-1bbd1aeb687a
+              - configMap:
+                  name: masakari-masakarimonitors-conf-870a4d806638
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-register-40b79cb33549
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: register
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-register-40b79cb33549
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-masakari-keystone: [unknown]
+        genestack.io/secret-masakari-monitor: [unknown]
+      labels:
+        app.kubernetes.io/component: register
+        app.kubernetes.io/instance: masakari
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: masakari
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/register.py
+            - /programs/registration.json
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: MASAKARI_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: MASAKARI_MONITOR_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-monitor
+          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: register
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: MASAKARI_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: MASAKARI_MONITOR_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-monitor
+          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: masakari
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: masakari-register-programs-49be63b7d3af
+---
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-4d22c3f427f8
+apiVersion: v1
+data:
+  no-clients.sh: |
+    #!/bin/sh
+    # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
+    set -eu
+    sleep 5
+    # Local port in hexadecimal, and 01 for a connection that is established:
+    # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
+    established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
+    while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  proxy.cfg: |
+    # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
+    # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+
+    global
+      nbthread 1
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
+      log stdout format raw daemon notice
+      # Room for a token and many roles in the headers, as uwsgi has.
+      tune.bufsize 66560
+      # The key of tls.crt is in tls.key.
+      ssl-load-extra-del-ext
+      # Uploads that have begun are finished.
+      hard-stop-after 1h
+
+    defaults
+      mode http
+      log global
+      # A pod that ends would close connections just as clients send the next request on them.
+      option httpclose
+      option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
+      timeout http-request 60s
+      timeout connect 5s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 240s
+      http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
+      # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
+      timeout client 1h
+      timeout server 1h
+
+    listen api
+      bind :"${PORT}" "${TLS[*]}"
+      # The program writes links as its clients come: to it, all come without TLS.
+      http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
+    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+    """
+
+    import importlib
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-api-programs-4d22c3f427f8
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-1bbd1aeb687a
+apiVersion: v1
+data:
+  masakari.conf: |
+    [DEFAULT]
+    use_stderr = true
+    nova_catalog_admin_info = compute:nova:internalURL
+    os_region_name = RegionOne
+    os_privileged_user_name = masakari
+    os_privileged_user_tenant = service
+    os_privileged_user_auth_url = http://keystone-api.openstack.svc:5000/v3
+    os_user_domain_name = service
+    os_project_domain_name = service
+    wait_period_after_service_update = 5
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = masakari
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = messagingv2
+    retry = 2
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = masakari
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = instance-ha
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-conf-1bbd1aeb687a
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-connected-py-3b29902a4fbc
+apiVersion: v1
+data:
+  connected.py: |
+    """Tells whether the processes of this container are connected to a server, from what the kernel knows.
+
+    A process that takes its work from a queue has no port to ask. Nothing is asked of it, nor of the server, when all is well.
+
+    Usage: connected.py ready HOST PORT   succeeds while there is a connection to the port
+           connected.py alive HOST PORT   fails while there is none although the server answers: a restart would help then,
+                                          and not while the server is away
+    """
+
+    import os
+    import socket
+    import sys
+
+    ESTABLISHED = "01"
+
+
+    def sockets_to(port):
+        """Inodes of the established connections to a port of any address, in this network namespace."""
+        for table in ("/proc/net/tcp", "/proc/net/tcp6"):
+            try:
+                with open(table) as lines:
+                    next(lines)
+                    for line in lines:
+                        _, _, remote, state, *_, inode = line.split()[:10]
+                        if state == ESTABLISHED and int(remote.split(":")[1], 16) == port:
+                            yield inode
+            except FileNotFoundError:
+                # A kernel without IPv6.
+                continue
+
+
+    def own_sockets():
+        """Inodes of the sockets of this container's processes, where it shares the node's processes or not."""
+        mine = group_of("self")
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            try:
+                if group_of(process) != mine:
+                    continue
+                for descriptor in os.listdir(f"/proc/{process}/fd"):
+                    target = os.readlink(f"/proc/{process}/fd/{descriptor}")
+                    if target.startswith("socket:["):
+                        yield target[len("socket:[") : -1]
+            except (FileNotFoundError, PermissionError, ProcessLookupError):
+                # It has ended meanwhile, or is another user's.
+                continue
+
+
+    def group_of(process):
+        with open(f"/proc/{process}/cgroup") as file:
+            return file.read()
+
+
+    def connected(port):
+        return not set(sockets_to(port)).isdisjoint(own_sockets())
+
+
+    def answers(host, port):
+        try:
+            socket.create_connection((host, port), timeout=5).close()
+            return True
+        except OSError:
+            return False
+
+
+    def main(question, host, port):
+        port = int(port)
+        if connected(port):
+            return
+        if question == "ready" or answers(host, port):
+            sys.exit(f"no connection to {host}:{port}")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-connected-py-3b29902a4fbc
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-c5a7695504c7
+apiVersion: v1
+data:
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
+        """Reads what is at a path, or changes it."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else "PATCH",
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  lost_nodes.py: |
+    """Tells Masakari of compute nodes that are lost, so that their servers start on others.
+
+    A node is lost once Kubernetes has missed it for a minute and Nova misses it as well: if only one of the two does, the way
+    there may be broken, and servers run on. Masakari knows the nodes that Nova knows. They are in segments by their zones.
+
+    Usage: lost_nodes.py CONFIGURATION REGION
+    """
+
+    import calendar
+    import pathlib
+    import signal
+    import sys
+    import time
+    import typing
+
+    import keystoneauth1.adapter
+    import keystoneauth1.exceptions
+    import kubernetes_api
+    import own_user
+
+    Api = keystoneauth1.adapter.Adapter
+    Node = dict[str, typing.Any]
+
+    ZONE = "topology.kubernetes.io/zone"
+    # As long as Kubernetes itself waits before it starts the pods of such a node elsewhere.
+    PATIENCE = 60
+    INTERVAL = 10
+    # In UTC, as Kubernetes has it and Masakari expects it.
+    TIME = "%Y-%m-%dT%H:%M:%S"
+
+
+    def is_missed(node: Node, now: float) -> bool:
+        """Whether Kubernetes has not heard of a node for too long."""
+        ready = next((one for one in node["status"].get("conditions", []) if one["type"] == "Ready"), None)
+        if ready is None or ready["status"] == "True":
+            return False
+        return now - calendar.timegm(time.strptime(ready["lastTransitionTime"], f"{TIME}Z")) >= PATIENCE
+
+
+    def segment_of(node: Node) -> str:
+        return node["metadata"].get("labels", {}).get(ZONE, "nodes")
+
+
+    def hosts_of(masakari: Api) -> dict[str, dict[str, typing.Any]]:
+        """What Masakari knows of nodes, by their names."""
+        segments = masakari.get("/segments").json()["segments"]
+        hosts = [masakari.get(f"/segments/{one['uuid']}/hosts").json()["hosts"] for one in segments]
+        return {host["name"]: host for some in hosts for host in some}
+
+
+    def register(masakari: Api, name: str, segment: str) -> None:
+        known = {one["name"]: one["uuid"] for one in masakari.get("/segments").json()["segments"]}
+        if segment not in known:
+            new = {"name": segment, "recovery_method": "auto", "service_type": "COMPUTE"}
+            known[segment] = masakari.post("/segments", json={"segment": new}).json()["segment"]["uuid"]
+        host = {"name": name, "type": "COMPUTE", "control_attributes": "kubernetes"}
+        masakari.post(f"/segments/{known[segment]}/hosts", json={"host": host})
+        print(f"{name} is in segment {segment}", flush=True)
+
+
+    def notify(masakari: Api, name: str, now: float) -> None:
+        payload = {"event": "STOPPED", "cluster_status": "OFFLINE", "host_status": "NORMAL"}
+        notification = {
+            "type": "COMPUTE_HOST",
+            "hostname": name,
+            "generated_time": time.strftime(TIME, time.gmtime(now)),
+            "payload": payload,
+        }
+        try:
+            masakari.post("/notifications", json={"notification": notification})
+            print(f"{name} is lost", flush=True)
+        except keystoneauth1.exceptions.Conflict:
+            print(f"Masakari knows already that {name} is lost", flush=True)
+
+
+    def watch(masakari: Api, nova: Api, now: float) -> None:
+        nodes = {node["metadata"]["name"]: node for node in kubernetes_api.call("/api/v1/nodes")["items"]}
+        services = nova.get("/os-services", params={"binary": "nova-compute"}).json()["services"]
+        states = {service["host"]: service["state"] for service in services}
+        hosts = hosts_of(masakari)
+        compute_nodes = nodes.keys() & states.keys()
+        # First, so that nothing else keeps it from that.
+        for name in compute_nodes & hosts.keys():
+            if states[name] == "down" and not hosts[name]["on_maintenance"] and is_missed(nodes[name], now):
+                notify(masakari, name, now)
+        for name in compute_nodes - hosts.keys():
+            register(masakari, name, segment_of(nodes[name]))
+        for name in hosts.keys() - states.keys():
+            masakari.delete(f"/segments/{hosts[name]['failover_segment_id']}/hosts/{hosts[name]['uuid']}")
+            print(f"{name} is no compute node any more", flush=True)
+
+
+    def main(configuration: str, region: str) -> None:
+        # The first process of a container ignores signals that it has no handler for.
+        signal.signal(signal.SIGTERM, lambda *_: sys.exit())
+        masakari, nova = (own_user.api(configuration, region, service) for service in ("instance-ha", "compute"))
+        while True:
+            pathlib.Path("/tmp/tried").touch()
+            try:
+                watch(masakari, nova, time.time())
+                pathlib.Path("/tmp/watched").touch()
+            except (keystoneauth1.exceptions.ClientException, OSError) as error:
+                # A service that is away, or one of them just when a node is lost.
+                print(f"asked again in {INTERVAL} s: {error}", flush=True)
+            time.sleep(INTERVAL)
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+  own_user.py: |
+    """The cloud as a service's own user sees it, for Jobs of the service."""
+
+    import keystoneauth1.adapter
+    import keystoneauth1.loading
+    import keystoneauth1.session
+    from oslo_config import cfg
+
+    # With whose options every service logs in.
+    GROUP = "keystone_authtoken"
+
+
+    def login(configuration: str) -> keystoneauth1.session.Session:
+        """By its options in a configuration file and the environment."""
+        conf = cfg.ConfigOpts()
+        keystoneauth1.loading.register_auth_conf_options(conf, GROUP)
+        keystoneauth1.loading.register_session_conf_options(conf, GROUP)
+        conf(["--config-file", configuration])
+        auth = keystoneauth1.loading.load_auth_from_conf_options(conf, GROUP)
+        return keystoneauth1.loading.load_session_from_conf_options(conf, GROUP, auth=auth)
+
+
+    def api(
+        configuration: str, region: str, service_type: str, microversion: str | None = None
+    ) -> keystoneauth1.adapter.Adapter:
+        """The API of a service, by its address inside the cluster. A pod of it that is just replaced is no reason to fail."""
+        return keystoneauth1.adapter.Adapter(
+            login(configuration),
+            service_type=service_type,
+            interface="internal",
+            region_name=region,
+            default_microversion=microversion,
+            connect_retries=5,
+            status_code_retries=5,
+        )
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-hostmonitor-programs-c5a7695504c7
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-masakarimonitors-conf-870a4d806638
+apiVersion: v1
+data:
+  masakarimonitors.conf: |
+    [DEFAULT]
+    use_stderr = true
+
+    [api]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = masakari_monitor
+    user_domain_name = service
+    project_name = masakari_monitor
+    project_domain_name = service
+    region = RegionOne
+    api_interface = internal
+
+    [libvirt]
+    connection_uri = qemu+unix:///system?socket=/run/libvirt/libvirt-sock-ro
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-masakarimonitors-conf-870a4d806638
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-policy-yaml-581820935145
+apiVersion: v1
+data:
+  policy.yaml: |
+    os_masakari_api:notifications:create: rule:admin_api or role:masakari_monitor
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-policy-yaml-581820935145
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-register-programs-49be63b7d3af
+apiVersion: v1
+data:
+  administrator.py: |
+    """The cloud as its administrator sees it, for the programs that prepare it."""
+
+    import os
+    import sys
+    import time
+
+    import keystoneauth1.exceptions
+    import keystoneauth1.identity
+    import keystoneauth1.session
+
+    from identity import Identity
+
+
+    def log(text):
+        print(text, flush=True)
+
+
+    def connect():
+        """Keystone's API as user admin; waits for a Keystone that does not answer yet."""
+        url = os.environ["AUTH_URL"]
+        auth = keystoneauth1.identity.v3.Password(
+            auth_url=url,
+            username="admin",
+            password=os.environ["ADMIN_PASSWORD"],
+            project_name="admin",
+            user_domain_name="Default",
+            project_domain_name="Default",
+        )
+        session = keystoneauth1.session.Session(auth=auth)
+        for _ in range(30):
+            try:
+                session.get_token()
+                return Identity(session, url)
+            except keystoneauth1.exceptions.Unauthorized as error:
+                remedy = "give admin the password that its Secret holds"
+                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+            except keystoneauth1.exceptions.ClientException as error:
+                log(f"waiting for Keystone: {error}")
+                time.sleep(5)
+        sys.exit("Keystone did not answer")
+  identity.py: |
+    """Keystone's API for the programs that prepare the cloud.
+
+    By keystoneauth1, which the images of all services have; openstacksdk is in some only.
+    """
+
+    from typing import Any
+
+    import keystoneauth1.adapter
+    import keystoneauth1.exceptions
+    import keystoneauth1.session
+
+    # As Keystone tells it: {"id": ..., "name": ...}
+    Entity = dict[str, Any]
+
+
+    class Identity:
+        def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            # A pod of Keystone's that is just replaced is no reason to fail.
+            self._api = keystoneauth1.adapter.Adapter(
+                session, endpoint_override=url, connect_retries=5, status_code_retries=5
+            )
+
+        def list(self, kind: str, **wanted: str) -> list[Entity]:
+            """All users, services or the like that have these values."""
+            return self._api.get(f"/{kind}s", params=wanted).json()[f"{kind}s"]
+
+        def find(self, kind: str, name: str, **wanted: str) -> Entity | None:
+            """The one of this name. Keystone makes no difference between capitals and small letters."""
+            return next(iter(self.list(kind, name=name, **wanted)), None)
+
+        def create(self, kind: str, **values: Any) -> Entity:
+            return self._api.post(f"/{kind}s", json={kind: values}).json()[kind]
+
+        def update(self, kind: str, one: Entity, **values: Any) -> None:
+            self.patch(f"/{kind}s/{one['id']}", {kind: values})
+
+        def delete(self, kind: str, one: Entity) -> None:
+            self._api.delete(f"/{kind}s/{one['id']}")
+
+        def get(self, path: str) -> Any:
+            """What is there, or None."""
+            try:
+                return self._api.get(path).json()
+            except keystoneauth1.exceptions.NotFound:
+                return None
+
+        def put(self, path: str, content: Any = None) -> None:
+            self._api.put(path, json=content)
+
+        def patch(self, path: str, content: Any) -> None:
+            self._api.patch(path, json=content)
+  register.py: |
+    """Makes sure that a service is in Keystone: users, roles, catalogue entries.
+
+    What is as it should be stays untouched. A password above all: setting it again would revoke every token of the
+    service that runs.
+
+    Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
+    """
+
+    import json
+    import os
+    import sys
+
+    import keystoneauth1.exceptions
+    import keystoneauth1.identity
+    import keystoneauth1.session
+
+    from administrator import connect, log
+
+
+    def password_works(user, scope, password):
+        auth = keystoneauth1.identity.v3.Password(
+            auth_url=os.environ["AUTH_URL"], user_id=user["id"], password=password, **scope
+        )
+        try:
+            keystoneauth1.session.Session(auth=auth).get_token()
+            return True
+        except keystoneauth1.exceptions.Unauthorized:
+            return False
+
+
+    def ensure(identity, kind, name, new=None, **home):
+        """The one of this name at home there, or else a new one; another service's program may make the same meanwhile."""
+        found = identity.find(kind, name, **home)
+        if found:
+            return found
+        try:
+            made = identity.create(kind, name=name, **home, **(new or {}))
+        except keystoneauth1.exceptions.Conflict:
+            return identity.find(kind, name, **home)
+        log(f"created {kind} {name}")
+        return made
+
+
+    def assign(identity, place, user, role):
+        """Gives a user a role; one that it has already changes nothing."""
+        identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+
+
+    def ensure_options(identity, user, options):
+        """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
+        if not user["enabled"] or not options.items() <= user["options"].items():
+            identity.update("user", user, enabled=True, options=options)
+            log(f"exempted user {user['name']} from rules for people's passwords")
+
+
+    def ensure_user(identity, services, options, wanted):
+        """A user, with its roles and a password that works."""
+        if "domain" in wanted:
+            domain = ensure(identity, "domain", wanted["domain"])
+            scope = dict(domain_id=domain["id"])
+            place = f"/domains/{domain['id']}"
+            home = {}
+        else:
+            domain = services
+            project = ensure(identity, "project", wanted["project"], domain_id=domain["id"])
+            scope = dict(project_id=project["id"])
+            place = f"/projects/{project['id']}"
+            home = dict(default_project_id=project["id"])
+        password = os.environ[wanted["password"]]
+        name = wanted["name"]
+        user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
+        for role in wanted["roles"]:
+            assign(identity, place, user, role)
+        for role in wanted.get("system_roles", []):
+            assign(identity, "/system", user, role)
+        # Before the password is tried, which may have expired, and before it is set, which would make it expire.
+        ensure_options(identity, user, options)
+        if not password_works(user, scope, password):
+            identity.update("user", user, password=password)
+            log(f"set the password of user {name}")
+
+
+    def ensure_service(identity, region, wanted):
+        """A catalogue entry with exactly the endpoints wanted in this region."""
+        known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if known:
+            service = known[0]
+        else:
+            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            log(f"created service {wanted['name']}")
+        for surplus in known[1:]:
+            identity.delete("service", surplus)
+            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+        for interface, url in wanted["endpoints"].items():
+            place = dict(service_id=service["id"], interface=interface, region_id=region)
+            found = identity.list("endpoint", **place)
+            if not found:
+                identity.create("endpoint", url=url, **place)
+                log(f"created endpoint {wanted['type']} {interface} {url}")
+            elif found[0]["url"] != url:
+                identity.update("endpoint", found[0], url=url)
+                log(f"changed endpoint {wanted['type']} {interface} to {url}")
+            for surplus in found[1:]:
+                identity.delete("endpoint", surplus)
+                log(f"deleted endpoint {wanted['type']} {interface} {surplus['url']}")
+        return service
+
+
+    def main(file):
+        with open(file) as opened:
+            wanted = json.load(opened)
+        identity = connect()
+        services = ensure(identity, "domain", wanted["domain"])
+        for role in wanted["roles"]:
+            ensure(identity, "role", role)
+        for user in wanted["users"]:
+            ensure_user(identity, services, wanted["user_options"], user)
+        for service in wanted["services"]:
+            made = ensure_service(identity, wanted["region"], service)
+            if "limits" in service:
+                # It is there for services that have limits.
+                import limits
+
+                limits.tell_endpoint(identity, wanted["region"], made, service["limits"])
+        log("registered")
+
+
+    if __name__ == "__main__":
+        main(sys.argv[1])
+  registration.json: |
+    {
+      "region": "RegionOne",
+      "domain": "service",
+      "roles": [
+        "masakari_monitor"
+      ],
+      "user_options": {
+        "ignore_change_password_upon_first_use": true,
+        "ignore_password_expiry": true,
+        "ignore_lockout_failure_attempts": true,
+        "ignore_user_inactivity": true,
+        "multi_factor_auth_enabled": false
+      },
+      "users": [
+        {
+          "name": "masakari",
+          "password": "MASAKARI_PASSWORD",
+          "roles": [
+            "admin",
+            "service"
+          ],
+          "project": "service"
+        },
+        {
+          "name": "masakari_monitor",
+          "password": "MASAKARI_MONITOR_PASSWORD",
+          "roles": [
+            "masakari_monitor"
+          ],
+          "project": "masakari_monitor"
+        }
+      ],
+      "services": [
+        {
+          "type": "instance-ha",
+          "name": "masakari",
+          "endpoints": {
+            "public": "https://instance-ha.cloud.example.org/v1/%(project_id)s",
+            "internal": "http://masakari-api.openstack.svc:15868/v1/%(project_id)s",
+            "admin": "http://masakari-api.openstack.svc:15868/v1/%(project_id)s"
+          }
+        }
+      ]
+    }
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-register-programs-49be63b7d3af
+  namespace: openstack
+---
+# kubernetes:core/v1:Service masakari-chart/Service/openstack/masakari-api
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-api
+  namespace: openstack
+spec:
+  ports:
+    - name: api
+      port: 15868
+      protocol: TCP
+      targetPort: api
+  selector:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/name: masakari
+  type: ClusterIP
+---
+# kubernetes:core/v1:ServiceAccount masakari-chart/ServiceAccount/openstack/masakari
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari
+  namespace: openstack
+---
+# kubernetes:core/v1:ServiceAccount masakari-chart/ServiceAccount/openstack/masakari-hostmonitor
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: hostmonitor
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-hostmonitor
+  namespace: openstack
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy masakari-chart/NetworkPolicy/openstack/masakari
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 53
+          protocol: UDP
+        - port: 53
+          protocol: TCP
+    - ports:
+        - port: 3306
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 5672
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 5000
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 15868
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 8774
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: masakari
+      app.kubernetes.io/name: masakari
+  policyTypes:
+    - Ingress
+    - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy masakari-chart/NetworkPolicy/openstack/masakari-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 15868
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: masakari
+      app.kubernetes.io/name: masakari
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy masakari-chart/NetworkPolicy/openstack/masakari-hostmonitor-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: hostmonitor
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-hostmonitor-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: hostmonitor
+      app.kubernetes.io/instance: masakari
+      app.kubernetes.io/name: masakari
+  policyTypes:
+    - Egress
+---
+# kubernetes:policy/v1:PodDisruptionBudget masakari-chart/PodDisruptionBudget/openstack/masakari-api
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-api
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: masakari
+      app.kubernetes.io/name: masakari
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget masakari-chart/PodDisruptionBudget/openstack/masakari-engine
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: engine
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-engine
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: engine
+      app.kubernetes.io/instance: masakari
+      app.kubernetes.io/name: masakari
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget masakari-chart/PodDisruptionBudget/openstack/masakari-hostmonitor
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: hostmonitor
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-hostmonitor
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: hostmonitor
+      app.kubernetes.io/instance: masakari
+      app.kubernetes.io/name: masakari
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget masakari-chart/PodDisruptionBudget/openstack/masakari-jobs
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: jobs
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-jobs
+  namespace: openstack
+spec:
+  minAvailable: 2
+  selector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - db-sync
+          - register
+    matchLabels:
+      app.kubernetes.io/instance: masakari
+      app.kubernetes.io/name: masakari
+---
+# kubernetes:rbac.authorization.k8s.io/v1:ClusterRole masakari-chart/ClusterRole/openstack-masakari-hostmonitor
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/component: hostmonitor
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: openstack-masakari-hostmonitor
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - nodes
+    verbs:
+      - list
+---
+# kubernetes:rbac.authorization.k8s.io/v1:ClusterRoleBinding masakari-chart/ClusterRoleBinding/openstack-masakari-hostmonitor
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: hostmonitor
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: openstack-masakari-hostmonitor
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: openstack-masakari-hostmonitor
+subjects:
+  - kind: ServiceAccount
+    name: masakari-hostmonitor
+    namespace: openstack
+---
+# kubernetes:core/v1:Secret database-masakari-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+    k8s.mariadb.com/watch: ""
+  name: masakari-database
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:Database database-masakari-database-masakari
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: Database
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari
+  namespace: openstack
+spec:
+  characterSet: utf8mb4
+  cleanupPolicy: Skip
+  collate: utf8mb4_general_ci
+  mariaDbRef:
+    name: database
+  name: masakari
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:Grant database-masakari-grant-masakari-masakari
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: Grant
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-masakari
+  namespace: openstack
+spec:
+  cleanupPolicy: Delete
+  database: masakari
+  grantOption: false
+  host: "%"
+  mariaDbRef:
+    name: database
+  privileges:
+    - ALL PRIVILEGES
+  table: "*"
+  username: masakari
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:User database-masakari-user
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: User
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari
+  namespace: openstack
+spec:
+  cleanupPolicy: Delete
+  host: "%"
+  mariaDbRef:
+    name: database
+  maxUserConnections: 0
+  name: masakari
+  passwordSecretKeyRef:
+    key: password
+    name: masakari-database
+---
+# random:index/randomPassword:RandomPassword database-masakari-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true
+---
+# kubernetes:core/v1:Secret queue-masakari-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+    rabbitmq.com/topology-operator: "true"
+  name: masakari-queue
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# kubernetes:rabbitmq.com/v1beta1:Permission queue-masakari-notifying
+apiVersion: rabbitmq.com/v1beta1
+kind: Permission
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-notifying
+  namespace: openstack
+spec:
+  permissions:
+    configure: .*
+    read: ^(?!notifications\.)
+    write: .*
+  rabbitmqClusterReference:
+    name: queue
+  userReference:
+    name: masakari
+  vhost: ceilometer
+---
+# kubernetes:rabbitmq.com/v1beta1:Permission queue-masakari-permission
+apiVersion: rabbitmq.com/v1beta1
+kind: Permission
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari
+  namespace: openstack
+spec:
+  permissions:
+    configure: .*
+    read: .*
+    write: .*
+  rabbitmqClusterReference:
+    name: queue
+  userReference:
+    name: masakari
+  vhost: masakari
+---
+# kubernetes:rabbitmq.com/v1beta1:Policy queue-masakari-policy
+apiVersion: rabbitmq.com/v1beta1
+kind: Policy
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-quorum
+  namespace: openstack
+spec:
+  applyTo: quorum_queues
+  definition:
+    delivery-limit: 20
+  name: quorum
+  pattern: .*
+  rabbitmqClusterReference:
+    name: queue
+  vhost: masakari
+---
+# kubernetes:rabbitmq.com/v1beta1:User queue-masakari-user
+apiVersion: rabbitmq.com/v1beta1
+kind: User
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari
+  namespace: openstack
+spec:
+  importCredentialsSecret:
+    name: masakari-queue
+  rabbitmqClusterReference:
+    name: queue
+---
+# kubernetes:rabbitmq.com/v1beta1:Vhost queue-masakari-vhost
+apiVersion: rabbitmq.com/v1beta1
+kind: Vhost
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari
+  namespace: openstack
+spec:
+  defaultQueueType: quorum
+  deletionPolicy: retain
+  name: masakari
+  rabbitmqClusterReference:
+    name: queue
+---
+# random:index/randomPassword:RandomPassword queue-masakari-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true
+---
+# kubernetes:core/v1:Secret masakari-keystone-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: keystone
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-keystone
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# kubernetes:core/v1:Secret masakari-monitor-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: monitor
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-monitor
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# random:index/randomPassword:RandomPassword masakari-keystone-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true
+---
+# random:index/randomPassword:RandomPassword masakari-monitor-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true

@@ -1,0 +1,1922 @@
+# kubernetes:apps/v1:Deployment octavia-chart/Deployment/openstack/octavia-api
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-api
+  namespace: openstack
+spec:
+  progressDeadlineSeconds: 900
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: octavia
+      app.kubernetes.io/name: octavia
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-octavia-database: [unknown]
+        genestack.io/secret-octavia-keystone: [unknown]
+      labels:
+        app.kubernetes.io/component: api
+        app.kubernetes.io/instance: octavia
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: octavia
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - /programs/ovn-addresses.sh
+            - /var/lib/openstack/bin/uwsgi
+            - --http-socket=0.0.0.0:19876
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=octavia.api.app:setup_app
+            - --processes=2
+            - --threads=2
+            - --master
+            - --need-app
+            - --lazy-apps
+            - --enable-threads
+            - --thunder-lock
+            - --buffer-size=65535
+            - --chunked-input-limit=16777216
+            - "--add-header=Connection: close"
+            - --hook-master-start=unix_signal:15 gracefully_kill_them_all
+            - --worker-reload-mercy=50
+            - --harakiri=300
+            - --log-x-forwarded-for
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://octavia:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/octavia?charset=utf8mb4
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_SERVICE_AUTH__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
+            - name: OS_OVN__OVN_NB_CONNECTION
+              value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
+            - name: OS_OVN__OVN_SB_CONNECTION
+              value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
+          image: ghcr.io/rackerlabs/genestack-images/octavia:2024.1-latest
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - /programs/no-clients.sh
+                  - "9876"
+          livenessProbe:
+            failureThreshold: 3
+            periodSeconds: 20
+            tcpSocket:
+              port: program
+            timeoutSeconds: 10
+          name: api
+          ports:
+            - containerPort: 19876
+              name: program
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: /healthcheck
+              port: program
+            periodSeconds: 10
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            failureThreshold: 150
+            httpGet:
+              path: /healthcheck
+              port: program
+            periodSeconds: 2
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/octavia
+              name: config
+              readOnly: true
+            - mountPath: /etc/ovn-tls
+              name: ovn
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/run/octavia
+              name: sockets
+            - mountPath: /var/lib/octavia
+              name: state
+        - command:
+            - haproxy
+            - -db
+            - -q
+            - -f
+            - /programs/proxy.cfg
+          env:
+            - name: PORT
+              value: "9876"
+            - name: PROGRAM_PORT
+              value: "19876"
+            - name: REQUESTS
+              value: "4"
+          image: docker.io/library/haproxy:3.0.11
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - -c
+                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+          name: proxy
+          ports:
+            - containerPort: 9876
+              name: api
+          readinessProbe:
+            tcpSocket:
+              port: api
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 5m
+              memory: 16Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - sh
+            - /programs/ovn-addresses.sh
+            - /var/lib/openstack/bin/octavia-driver-agent
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://octavia:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/octavia?charset=utf8mb4
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_SERVICE_AUTH__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
+            - name: OS_OVN__OVN_NB_CONNECTION
+              value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
+            - name: OS_OVN__OVN_SB_CONNECTION
+              value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
+          image: ghcr.io/rackerlabs/genestack-images/octavia:2024.1-latest
+          imagePullPolicy: IfNotPresent
+          name: driver-agent
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          restartPolicy: Always
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/octavia
+              name: config
+              readOnly: true
+            - mountPath: /etc/ovn-tls
+              name: ovn
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/run/octavia
+              name: sockets
+            - mountPath: /var/lib/octavia
+              name: state
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: octavia
+      terminationGracePeriodSeconds: 60
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: api
+              app.kubernetes.io/instance: octavia
+              app.kubernetes.io/name: octavia
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: api
+              app.kubernetes.io/instance: octavia
+              app.kubernetes.io/name: octavia
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: octavia-conf-af3040ef4e64
+              - configMap:
+                  name: octavia-policy-yaml-36f8e7e749ea
+        - name: ovn
+          secret:
+            defaultMode: 288
+            secretName: ovn-tls
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: octavia-api-programs-cc1a7aaa80c9
+        - emptyDir: {}
+          name: sockets
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:apps/v1:Deployment octavia-chart/Deployment/openstack/octavia-housekeeping
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: housekeeping
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
+  name: octavia-housekeeping
+  namespace: openstack
+spec:
+  progressDeadlineSeconds: 900
+  replicas: 1
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: housekeeping
+      app.kubernetes.io/instance: octavia
+      app.kubernetes.io/name: octavia
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-octavia-database: [unknown]
+        genestack.io/secret-octavia-keystone: [unknown]
+      labels:
+        app.kubernetes.io/component: housekeeping
+        app.kubernetes.io/instance: octavia
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: octavia
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/octavia-housekeeping
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://octavia:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/octavia?charset=utf8mb4
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_SERVICE_AUTH__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+          image: ghcr.io/rackerlabs/genestack-images/octavia:2024.1-latest
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - alive
+                - database-proxy.openstack.svc
+                - "3306"
+            failureThreshold: 3
+            periodSeconds: 60
+            timeoutSeconds: 20
+          name: housekeeping
+          readinessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - database-proxy.openstack.svc
+                - "3306"
+            failureThreshold: 2
+            periodSeconds: 30
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - database-proxy.openstack.svc
+                - "3306"
+            failureThreshold: 60
+            periodSeconds: 5
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/octavia
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/octavia
+              name: state
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: octavia
+      terminationGracePeriodSeconds: 60
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: housekeeping
+              app.kubernetes.io/instance: octavia
+              app.kubernetes.io/name: octavia
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: housekeeping
+              app.kubernetes.io/instance: octavia
+              app.kubernetes.io/name: octavia
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: octavia-conf-af3040ef4e64
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: octavia-connected-py-3b29902a4fbc
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:autoscaling/v2:HorizontalPodAutoscaler octavia-chart/HorizontalPodAutoscaler/openstack/octavia-api
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-api
+  namespace: openstack
+spec:
+  behavior:
+    scaleDown:
+      policies:
+        - periodSeconds: 60
+          type: Pods
+          value: 1
+      stabilizationWindowSeconds: 300
+    scaleUp:
+      policies:
+        - periodSeconds: 60
+          type: Pods
+          value: 2
+      stabilizationWindowSeconds: 0
+  maxReplicas: 10
+  metrics:
+    - resource:
+        name: cpu
+        target:
+          averageUtilization: 80
+          type: Utilization
+      type: Resource
+  minReplicas: 2
+  scaleTargetRef:
+    apiVersion: apps/v1
+    kind: Deployment
+    name: octavia-api
+---
+# kubernetes:batch/v1:Job octavia-chart/Job/openstack/octavia-db-sync-5e7a50aeb5a0
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: db-sync
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-db-sync-5e7a50aeb5a0
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-octavia-database: [unknown]
+        genestack.io/secret-octavia-keystone: [unknown]
+      labels:
+        app.kubernetes.io/component: db-sync
+        app.kubernetes.io/instance: octavia
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: octavia
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/octavia-db-manage
+            - upgrade
+            - head
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://octavia:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/octavia?charset=utf8mb4
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_SERVICE_AUTH__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+          image: ghcr.io/rackerlabs/genestack-images/octavia:2024.1-latest
+          imagePullPolicy: IfNotPresent
+          name: db-sync
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/octavia
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/octavia
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://octavia:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/octavia?charset=utf8mb4
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_SERVICE_AUTH__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+          image: ghcr.io/rackerlabs/genestack-images/octavia:2024.1-latest
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/octavia
+              name: config
+              readOnly: true
+            - mountPath: /var/lib/octavia
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: octavia
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: octavia-conf-af3040ef4e64
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:batch/v1:Job octavia-chart/Job/openstack/octavia-register-95f85365c41f
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: register
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-register-95f85365c41f
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-octavia-keystone: [unknown]
+      labels:
+        app.kubernetes.io/component: register
+        app.kubernetes.io/instance: octavia
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: octavia
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/register.py
+            - /programs/registration.json
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: OCTAVIA_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+          image: ghcr.io/rackerlabs/genestack-images/octavia:2024.1-latest
+          imagePullPolicy: IfNotPresent
+          name: register
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: OCTAVIA_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: octavia-keystone
+          image: ghcr.io/rackerlabs/genestack-images/octavia:2024.1-latest
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: octavia
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: octavia-register-programs-aef48691ec3e
+---
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-cc1a7aaa80c9
+apiVersion: v1
+data:
+  no-clients.sh: |
+    #!/bin/sh
+    # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
+    set -eu
+    sleep 5
+    # Local port in hexadecimal, and 01 for a connection that is established:
+    # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
+    established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
+    while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  ovn-addresses.sh: |
+    #!/bin/sh
+    # Runs a program that speaks to OVN's databases:
+    #
+    #   ovn-addresses.sh COMMAND...
+    #
+    # OVN's servers are named in variables, ssl:ovn-nb-0.openstack.svc:6641,... The libraries of Open vSwitch do not find
+    # such names: Python's not at all (ovs/socket_util.py), that of C not without Kubernetes' search domains. Each name is
+    # that of a Service of one server, whose address stays, so that it is enough to look it up once.
+    set -eu
+
+    # ssl:NAME:PORT,... -> ssl:ADDRESS:PORT,...
+    addresses() {
+      result=
+      for server in $(echo "$1" | tr , ' '); do
+        name=${server#*:}
+        name=${name%:*}
+        address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
+        if [ -z "$address" ]; then
+          echo "there is no address of $name, a server of OVN" >&2
+          return 1
+        fi
+        case $address in *:*) address="[$address]" ;; esac
+        result=$result,${server%%:*}:$address:${server##*:}
+      done
+      echo "${result#,}"
+    }
+
+    for variable in OVN_NB_DB OVN_SB_DB OS_OVN__OVN_NB_CONNECTION OS_OVN__OVN_SB_CONNECTION; do
+      eval "servers=\${$variable:-}"
+      [ -n "$servers" ] || continue
+      found=$(addresses "$servers")
+      export "$variable=$found"
+    done
+    exec "$@"
+  proxy.cfg: |
+    # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
+    # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+
+    global
+      nbthread 1
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
+      log stdout format raw daemon notice
+      # Room for a token and many roles in the headers, as uwsgi has.
+      tune.bufsize 66560
+      # The key of tls.crt is in tls.key.
+      ssl-load-extra-del-ext
+      # Uploads that have begun are finished.
+      hard-stop-after 1h
+
+    defaults
+      mode http
+      log global
+      # A pod that ends would close connections just as clients send the next request on them.
+      option httpclose
+      option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
+      timeout http-request 60s
+      timeout connect 5s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 240s
+      http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
+      # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
+      timeout client 1h
+      timeout server 1h
+
+    listen api
+      bind :"${PORT}" "${TLS[*]}"
+      # The program writes links as its clients come: to it, all come without TLS.
+      http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
+    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+    """
+
+    import importlib
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-api-programs-cc1a7aaa80c9
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-conf-af3040ef4e64
+apiVersion: v1
+data:
+  octavia.conf: |
+    [DEFAULT]
+    use_stderr = true
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = octavia
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = load-balancer
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [service_auth]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = octavia
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+
+    [neutron]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = octavia
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+    endpoint_override = http://neutron-api.openstack.svc:9696
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [api_settings]
+    api_base_uri = https://load-balancer.cloud.example.org
+    healthcheck_enabled = true
+    enabled_provider_drivers = ovn:OVN
+    default_provider_driver = ovn
+
+    [driver_agent]
+    enabled_provider_agents = ovn
+
+    [ovn]
+    ovn_nb_private_key = /etc/ovn-tls/identity.pem
+    ovn_nb_certificate = /etc/ovn-tls/identity.pem
+    ovn_sb_private_key = /etc/ovn-tls/identity.pem
+    ovn_sb_certificate = /etc/ovn-tls/identity.pem
+    ovn_nb_ca_cert = /etc/ovn-tls/identity.pem
+    ovn_sb_ca_cert = /etc/ovn-tls/identity.pem
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-conf-af3040ef4e64
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-connected-py-3b29902a4fbc
+apiVersion: v1
+data:
+  connected.py: |
+    """Tells whether the processes of this container are connected to a server, from what the kernel knows.
+
+    A process that takes its work from a queue has no port to ask. Nothing is asked of it, nor of the server, when all is well.
+
+    Usage: connected.py ready HOST PORT   succeeds while there is a connection to the port
+           connected.py alive HOST PORT   fails while there is none although the server answers: a restart would help then,
+                                          and not while the server is away
+    """
+
+    import os
+    import socket
+    import sys
+
+    ESTABLISHED = "01"
+
+
+    def sockets_to(port):
+        """Inodes of the established connections to a port of any address, in this network namespace."""
+        for table in ("/proc/net/tcp", "/proc/net/tcp6"):
+            try:
+                with open(table) as lines:
+                    next(lines)
+                    for line in lines:
+                        _, _, remote, state, *_, inode = line.split()[:10]
+                        if state == ESTABLISHED and int(remote.split(":")[1], 16) == port:
+                            yield inode
+            except FileNotFoundError:
+                # A kernel without IPv6.
+                continue
+
+
+    def own_sockets():
+        """Inodes of the sockets of this container's processes, where it shares the node's processes or not."""
+        mine = group_of("self")
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            try:
+                if group_of(process) != mine:
+                    continue
+                for descriptor in os.listdir(f"/proc/{process}/fd"):
+                    target = os.readlink(f"/proc/{process}/fd/{descriptor}")
+                    if target.startswith("socket:["):
+                        yield target[len("socket:[") : -1]
+            except (FileNotFoundError, PermissionError, ProcessLookupError):
+                # It has ended meanwhile, or is another user's.
+                continue
+
+
+    def group_of(process):
+        with open(f"/proc/{process}/cgroup") as file:
+            return file.read()
+
+
+    def connected(port):
+        return not set(sockets_to(port)).isdisjoint(own_sockets())
+
+
+    def answers(host, port):
+        try:
+            socket.create_connection((host, port), timeout=5).close()
+            return True
+        except OSError:
+            return False
+
+
+    def main(question, host, port):
+        port = int(port)
+        if connected(port):
+            return
+        if question == "ready" or answers(host, port):
+            sys.exit(f"no connection to {host}:{port}")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-connected-py-3b29902a4fbc
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-policy-yaml-36f8e7e749ea
+apiVersion: v1
+data:
+  policy.yaml: |
+    load-balancer:observer_and_owner: rule:project-reader
+    load-balancer:member_and_owner: rule:project-member
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-policy-yaml-36f8e7e749ea
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-register-programs-aef48691ec3e
+apiVersion: v1
+data:
+  administrator.py: |
+    """The cloud as its administrator sees it, for the programs that prepare it."""
+
+    import os
+    import sys
+    import time
+
+    import keystoneauth1.exceptions
+    import keystoneauth1.identity
+    import keystoneauth1.session
+
+    from identity import Identity
+
+
+    def log(text):
+        print(text, flush=True)
+
+
+    def connect():
+        """Keystone's API as user admin; waits for a Keystone that does not answer yet."""
+        url = os.environ["AUTH_URL"]
+        auth = keystoneauth1.identity.v3.Password(
+            auth_url=url,
+            username="admin",
+            password=os.environ["ADMIN_PASSWORD"],
+            project_name="admin",
+            user_domain_name="Default",
+            project_domain_name="Default",
+        )
+        session = keystoneauth1.session.Session(auth=auth)
+        for _ in range(30):
+            try:
+                session.get_token()
+                return Identity(session, url)
+            except keystoneauth1.exceptions.Unauthorized as error:
+                remedy = "give admin the password that its Secret holds"
+                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+            except keystoneauth1.exceptions.ClientException as error:
+                log(f"waiting for Keystone: {error}")
+                time.sleep(5)
+        sys.exit("Keystone did not answer")
+  identity.py: |
+    """Keystone's API for the programs that prepare the cloud.
+
+    By keystoneauth1, which the images of all services have; openstacksdk is in some only.
+    """
+
+    from typing import Any
+
+    import keystoneauth1.adapter
+    import keystoneauth1.exceptions
+    import keystoneauth1.session
+
+    # As Keystone tells it: {"id": ..., "name": ...}
+    Entity = dict[str, Any]
+
+
+    class Identity:
+        def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            # A pod of Keystone's that is just replaced is no reason to fail.
+            self._api = keystoneauth1.adapter.Adapter(
+                session, endpoint_override=url, connect_retries=5, status_code_retries=5
+            )
+
+        def list(self, kind: str, **wanted: str) -> list[Entity]:
+            """All users, services or the like that have these values."""
+            return self._api.get(f"/{kind}s", params=wanted).json()[f"{kind}s"]
+
+        def find(self, kind: str, name: str, **wanted: str) -> Entity | None:
+            """The one of this name. Keystone makes no difference between capitals and small letters."""
+            return next(iter(self.list(kind, name=name, **wanted)), None)
+
+        def create(self, kind: str, **values: Any) -> Entity:
+            return self._api.post(f"/{kind}s", json={kind: values}).json()[kind]
+
+        def update(self, kind: str, one: Entity, **values: Any) -> None:
+            self.patch(f"/{kind}s/{one['id']}", {kind: values})
+
+        def delete(self, kind: str, one: Entity) -> None:
+            self._api.delete(f"/{kind}s/{one['id']}")
+
+        def get(self, path: str) -> Any:
+            """What is there, or None."""
+            try:
+                return self._api.get(path).json()
+            except keystoneauth1.exceptions.NotFound:
+                return None
+
+        def put(self, path: str, content: Any = None) -> None:
+            self._api.put(path, json=content)
+
+        def patch(self, path: str, content: Any) -> None:
+            self._api.patch(path, json=content)
+  register.py: |
+    """Makes sure that a service is in Keystone: users, roles, catalogue entries.
+
+    What is as it should be stays untouched. A password above all: setting it again would revoke every token of the
+    service that runs.
+
+    Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
+    """
+
+    import json
+    import os
+    import sys
+
+    import keystoneauth1.exceptions
+    import keystoneauth1.identity
+    import keystoneauth1.session
+
+    from administrator import connect, log
+
+
+    def password_works(user, scope, password):
+        auth = keystoneauth1.identity.v3.Password(
+            auth_url=os.environ["AUTH_URL"], user_id=user["id"], password=password, **scope
+        )
+        try:
+            keystoneauth1.session.Session(auth=auth).get_token()
+            return True
+        except keystoneauth1.exceptions.Unauthorized:
+            return False
+
+
+    def ensure(identity, kind, name, new=None, **home):
+        """The one of this name at home there, or else a new one; another service's program may make the same meanwhile."""
+        found = identity.find(kind, name, **home)
+        if found:
+            return found
+        try:
+            made = identity.create(kind, name=name, **home, **(new or {}))
+        except keystoneauth1.exceptions.Conflict:
+            return identity.find(kind, name, **home)
+        log(f"created {kind} {name}")
+        return made
+
+
+    def assign(identity, place, user, role):
+        """Gives a user a role; one that it has already changes nothing."""
+        identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+
+
+    def ensure_options(identity, user, options):
+        """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
+        if not user["enabled"] or not options.items() <= user["options"].items():
+            identity.update("user", user, enabled=True, options=options)
+            log(f"exempted user {user['name']} from rules for people's passwords")
+
+
+    def ensure_user(identity, services, options, wanted):
+        """A user, with its roles and a password that works."""
+        if "domain" in wanted:
+            domain = ensure(identity, "domain", wanted["domain"])
+            scope = dict(domain_id=domain["id"])
+            place = f"/domains/{domain['id']}"
+            home = {}
+        else:
+            domain = services
+            project = ensure(identity, "project", wanted["project"], domain_id=domain["id"])
+            scope = dict(project_id=project["id"])
+            place = f"/projects/{project['id']}"
+            home = dict(default_project_id=project["id"])
+        password = os.environ[wanted["password"]]
+        name = wanted["name"]
+        user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
+        for role in wanted["roles"]:
+            assign(identity, place, user, role)
+        for role in wanted.get("system_roles", []):
+            assign(identity, "/system", user, role)
+        # Before the password is tried, which may have expired, and before it is set, which would make it expire.
+        ensure_options(identity, user, options)
+        if not password_works(user, scope, password):
+            identity.update("user", user, password=password)
+            log(f"set the password of user {name}")
+
+
+    def ensure_service(identity, region, wanted):
+        """A catalogue entry with exactly the endpoints wanted in this region."""
+        known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if known:
+            service = known[0]
+        else:
+            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            log(f"created service {wanted['name']}")
+        for surplus in known[1:]:
+            identity.delete("service", surplus)
+            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+        for interface, url in wanted["endpoints"].items():
+            place = dict(service_id=service["id"], interface=interface, region_id=region)
+            found = identity.list("endpoint", **place)
+            if not found:
+                identity.create("endpoint", url=url, **place)
+                log(f"created endpoint {wanted['type']} {interface} {url}")
+            elif found[0]["url"] != url:
+                identity.update("endpoint", found[0], url=url)
+                log(f"changed endpoint {wanted['type']} {interface} to {url}")
+            for surplus in found[1:]:
+                identity.delete("endpoint", surplus)
+                log(f"deleted endpoint {wanted['type']} {interface} {surplus['url']}")
+        return service
+
+
+    def main(file):
+        with open(file) as opened:
+            wanted = json.load(opened)
+        identity = connect()
+        services = ensure(identity, "domain", wanted["domain"])
+        for role in wanted["roles"]:
+            ensure(identity, "role", role)
+        for user in wanted["users"]:
+            ensure_user(identity, services, wanted["user_options"], user)
+        for service in wanted["services"]:
+            made = ensure_service(identity, wanted["region"], service)
+            if "limits" in service:
+                # It is there for services that have limits.
+                import limits
+
+                limits.tell_endpoint(identity, wanted["region"], made, service["limits"])
+        log("registered")
+
+
+    if __name__ == "__main__":
+        main(sys.argv[1])
+  registration.json: |
+    {
+      "region": "RegionOne",
+      "domain": "service",
+      "roles": [],
+      "user_options": {
+        "ignore_change_password_upon_first_use": true,
+        "ignore_password_expiry": true,
+        "ignore_lockout_failure_attempts": true,
+        "ignore_user_inactivity": true,
+        "multi_factor_auth_enabled": false
+      },
+      "users": [
+        {
+          "name": "octavia",
+          "password": "OCTAVIA_PASSWORD",
+          "roles": [
+            "admin",
+            "service"
+          ],
+          "project": "service"
+        }
+      ],
+      "services": [
+        {
+          "type": "load-balancer",
+          "name": "octavia",
+          "endpoints": {
+            "public": "https://load-balancer.cloud.example.org",
+            "internal": "http://octavia-api.openstack.svc:9876",
+            "admin": "http://octavia-api.openstack.svc:9876"
+          }
+        }
+      ]
+    }
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-register-programs-aef48691ec3e
+  namespace: openstack
+---
+# kubernetes:core/v1:Service octavia-chart/Service/openstack/octavia-api
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-api
+  namespace: openstack
+spec:
+  ports:
+    - name: api
+      port: 9876
+      protocol: TCP
+      targetPort: api
+  selector:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/name: octavia
+  type: ClusterIP
+---
+# kubernetes:core/v1:ServiceAccount octavia-chart/ServiceAccount/openstack/octavia
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia
+  namespace: openstack
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy octavia-chart/NetworkPolicy/openstack/octavia
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 53
+          protocol: UDP
+        - port: 53
+          protocol: TCP
+    - ports:
+        - port: 3306
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 5000
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 9876
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 9696
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 6641
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 6642
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: octavia
+      app.kubernetes.io/name: octavia
+  policyTypes:
+    - Ingress
+    - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy octavia-chart/NetworkPolicy/openstack/octavia-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 9876
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: octavia
+      app.kubernetes.io/name: octavia
+  policyTypes:
+    - Ingress
+---
+# kubernetes:policy/v1:PodDisruptionBudget octavia-chart/PodDisruptionBudget/openstack/octavia-api
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-api
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: octavia
+      app.kubernetes.io/name: octavia
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget octavia-chart/PodDisruptionBudget/openstack/octavia-housekeeping
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: housekeeping
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-housekeeping
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: housekeeping
+      app.kubernetes.io/instance: octavia
+      app.kubernetes.io/name: octavia
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget octavia-chart/PodDisruptionBudget/openstack/octavia-jobs
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: jobs
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-jobs
+  namespace: openstack
+spec:
+  minAvailable: 2
+  selector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - db-sync
+          - register
+    matchLabels:
+      app.kubernetes.io/instance: octavia
+      app.kubernetes.io/name: octavia
+---
+# kubernetes:core/v1:Secret database-octavia-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+    k8s.mariadb.com/watch: ""
+  name: octavia-database
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:Database database-octavia-database-octavia
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: Database
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia
+  namespace: openstack
+spec:
+  characterSet: utf8mb4
+  cleanupPolicy: Skip
+  collate: utf8mb4_general_ci
+  mariaDbRef:
+    name: database
+  name: octavia
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:Grant database-octavia-grant-octavia-octavia
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: Grant
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-octavia
+  namespace: openstack
+spec:
+  cleanupPolicy: Delete
+  database: octavia
+  grantOption: false
+  host: "%"
+  mariaDbRef:
+    name: database
+  privileges:
+    - ALL PRIVILEGES
+  table: "*"
+  username: octavia
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:User database-octavia-user
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: User
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia
+  namespace: openstack
+spec:
+  cleanupPolicy: Delete
+  host: "%"
+  mariaDbRef:
+    name: database
+  maxUserConnections: 0
+  name: octavia
+  passwordSecretKeyRef:
+    key: password
+    name: octavia-database
+---
+# random:index/randomPassword:RandomPassword database-octavia-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true
+---
+# kubernetes:core/v1:Secret octavia-keystone-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: keystone
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-keystone
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# random:index/randomPassword:RandomPassword octavia-keystone-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true

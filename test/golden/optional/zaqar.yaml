@@ -1,0 +1,2359 @@
+# kubernetes:apps/v1:Deployment zaqar-chart/Deployment/openstack/zaqar-api
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-api
+  namespace: openstack
+spec:
+  progressDeadlineSeconds: 900
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: zaqar
+      app.kubernetes.io/name: zaqar
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-zaqar-database: [unknown]
+        genestack.io/secret-zaqar-keystone: [unknown]
+        genestack.io/secret-zaqar-signed-url: [unknown]
+        genestack.io/secret-zaqar-store: [unknown]
+      labels:
+        app.kubernetes.io/component: api
+        app.kubernetes.io/instance: zaqar
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: zaqar
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - /programs/zaqar.sh
+            - /var/lib/openstack/bin/uwsgi
+            - --http-socket=0.0.0.0:18888
+            - --wsgi-file
+            - /programs/wsgi_loader.py
+            - --set=application=zaqar_api:application=
+            - --processes=2
+            - --threads=1
+            - --master
+            - --need-app
+            - --lazy-apps
+            - --enable-threads
+            - --thunder-lock
+            - --buffer-size=65535
+            - --chunked-input-limit=16777216
+            - "--add-header=Connection: close"
+            - --hook-master-start=unix_signal:15 gracefully_kill_them_all
+            - --worker-reload-mercy=50
+            - --harakiri=300
+            - --log-x-forwarded-for
+          env:
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+            - name: OS_TRUSTEE__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-database
+            - name: DATABASE_URL
+              value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4
+            - name: STORE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-store
+            - name: STORE_URL
+              value: redis://:$(STORE_PASSWORD)@zaqar-sentinel-0.openstack.svc:26379,zaqar-sentinel-1.openstack.svc:26379,zaqar-sentinel-2.openstack.svc:26379?socket_timeout=5&master=primary
+            - name: PYTHONPATH
+              value: /programs
+            - name: OS_SIGNED_URL__SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-signed-url
+          image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - /programs/no-clients.sh
+                  - "8888"
+          livenessProbe:
+            failureThreshold: 3
+            periodSeconds: 20
+            tcpSocket:
+              port: program
+            timeoutSeconds: 10
+          name: api
+          ports:
+            - containerPort: 18888
+              name: program
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: /
+              port: program
+            periodSeconds: 10
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            failureThreshold: 150
+            httpGet:
+              path: /
+              port: program
+            periodSeconds: 2
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/zaqar
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/zaqar
+              name: state
+        - command:
+            - haproxy
+            - -db
+            - -q
+            - -f
+            - /programs/proxy.cfg
+          env:
+            - name: PORT
+              value: "8888"
+            - name: PROGRAM_PORT
+              value: "18888"
+            - name: REQUESTS
+              value: "2"
+          image: docker.io/library/haproxy:3.0.11
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - -c
+                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+          name: proxy
+          ports:
+            - containerPort: 8888
+              name: api
+          readinessProbe:
+            tcpSocket:
+              port: api
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 5m
+              memory: 16Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: zaqar
+      terminationGracePeriodSeconds: 60
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: api
+              app.kubernetes.io/instance: zaqar
+              app.kubernetes.io/name: zaqar
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: api
+              app.kubernetes.io/instance: zaqar
+              app.kubernetes.io/name: zaqar
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: zaqar-conf-beaabc468055
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: zaqar-api-programs-9cacf40e6338
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:apps/v1:StatefulSet zaqar-chart/StatefulSet/openstack/zaqar-sentinel
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-sentinel
+  namespace: openstack
+spec:
+  minReadySeconds: 20
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Delete
+    whenScaled: Retain
+  podManagementPolicy: Parallel
+  replicas: 3
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: sentinel
+      app.kubernetes.io/instance: zaqar
+      app.kubernetes.io/name: zaqar
+  serviceName: zaqar-sentinel
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-zaqar-store: [unknown]
+      labels:
+        app.kubernetes.io/component: sentinel
+        app.kubernetes.io/instance: zaqar
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: zaqar
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - /programs/valkey-sentinel.sh
+            - /var/lib/zaqar
+            - zaqar-store-0.openstack.svc
+          env:
+            - name: PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-store
+            - name: POD
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: OWN_HOST
+              value: $(POD).openstack.svc
+          image: docker.io/valkey/valkey:8.1
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5
+          livenessProbe:
+            failureThreshold: 3
+            periodSeconds: 20
+            tcpSocket:
+              port: server
+            timeoutSeconds: 10
+          name: sentinel
+          ports:
+            - containerPort: 26379
+              name: server
+          readinessProbe:
+            failureThreshold: 3
+            periodSeconds: 10
+            tcpSocket:
+              port: server
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            failureThreshold: 150
+            periodSeconds: 2
+            tcpSocket:
+              port: server
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /var/lib/zaqar
+              name: elections
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: zaqar
+      terminationGracePeriodSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: sentinel
+              app.kubernetes.io/instance: zaqar
+              app.kubernetes.io/name: zaqar
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: sentinel
+              app.kubernetes.io/instance: zaqar
+              app.kubernetes.io/name: zaqar
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: zaqar-valkey-sentinel-sh-aba70dd18308
+  updateStrategy:
+    type: RollingUpdate
+  volumeClaimTemplates:
+    - metadata:
+        name: elections
+      spec:
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 1Gi
+---
+# kubernetes:apps/v1:StatefulSet zaqar-chart/StatefulSet/openstack/zaqar-store
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  labels:
+    app.kubernetes.io/component: store
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-store
+  namespace: openstack
+spec:
+  minReadySeconds: 20
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Delete
+  podManagementPolicy: Parallel
+  replicas: 3
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: store
+      app.kubernetes.io/instance: zaqar
+      app.kubernetes.io/name: zaqar
+  serviceName: zaqar-store
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-zaqar-store: [unknown]
+      labels:
+        app.kubernetes.io/component: store
+        app.kubernetes.io/instance: zaqar
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: zaqar
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - /programs/valkey.sh
+            - /var/lib/zaqar
+            - zaqar-sentinel-0.openstack.svc
+            - zaqar-sentinel-1.openstack.svc
+            - zaqar-sentinel-2.openstack.svc
+          env:
+            - name: PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-store
+            - name: POD
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: OWN_HOST
+              value: $(POD).openstack.svc
+          image: docker.io/valkey/valkey:8.1
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5
+          livenessProbe:
+            failureThreshold: 3
+            periodSeconds: 20
+            tcpSocket:
+              port: server
+            timeoutSeconds: 10
+          name: store
+          ports:
+            - containerPort: 6379
+              name: server
+          readinessProbe:
+            failureThreshold: 3
+            periodSeconds: 10
+            tcpSocket:
+              port: server
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            failureThreshold: 150
+            periodSeconds: 2
+            tcpSocket:
+              port: server
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /var/lib/zaqar
+              name: messages
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: zaqar
+      terminationGracePeriodSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: store
+              app.kubernetes.io/instance: zaqar
+              app.kubernetes.io/name: zaqar
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: store
+              app.kubernetes.io/instance: zaqar
+              app.kubernetes.io/name: zaqar
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: zaqar-valkey-sh-e3bb8f34fe31
+  updateStrategy:
+    type: RollingUpdate
+  volumeClaimTemplates:
+    - metadata:
+        name: messages
+      spec:
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 2Gi
+---
+# kubernetes:autoscaling/v2:HorizontalPodAutoscaler zaqar-chart/HorizontalPodAutoscaler/openstack/zaqar-api
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-api
+  namespace: openstack
+spec:
+  behavior:
+    scaleDown:
+      policies:
+        - periodSeconds: 60
+          type: Pods
+          value: 1
+      stabilizationWindowSeconds: 300
+    scaleUp:
+      policies:
+        - periodSeconds: 60
+          type: Pods
+          value: 2
+      stabilizationWindowSeconds: 0
+  maxReplicas: 10
+  metrics:
+    - resource:
+        name: cpu
+        target:
+          averageUtilization: 80
+          type: Utilization
+      type: Resource
+  minReplicas: 2
+  scaleTargetRef:
+    apiVersion: apps/v1
+    kind: Deployment
+    name: zaqar-api
+---
+# kubernetes:batch/v1:Job zaqar-chart/Job/openstack/zaqar-db-sync-f7a1dc3997b7
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: db-sync
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-db-sync-f7a1dc3997b7
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-zaqar-database: [unknown]
+        genestack.io/secret-zaqar-keystone: [unknown]
+        genestack.io/secret-zaqar-store: [unknown]
+      labels:
+        app.kubernetes.io/component: db-sync
+        app.kubernetes.io/instance: zaqar
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: zaqar
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - /programs/zaqar.sh
+            - /var/lib/openstack/bin/zaqar-sql-db-manage
+            - upgrade
+            - head
+          env:
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+            - name: OS_TRUSTEE__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-database
+            - name: DATABASE_URL
+              value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4
+            - name: STORE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-store
+            - name: STORE_URL
+              value: redis://:$(STORE_PASSWORD)@zaqar-sentinel-0.openstack.svc:26379,zaqar-sentinel-1.openstack.svc:26379,zaqar-sentinel-2.openstack.svc:26379?socket_timeout=5&master=primary
+          image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          name: db-sync
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/zaqar
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/zaqar
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+            - name: OS_TRUSTEE__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-database
+            - name: DATABASE_URL
+              value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4
+            - name: STORE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-store
+            - name: STORE_URL
+              value: redis://:$(STORE_PASSWORD)@zaqar-sentinel-0.openstack.svc:26379,zaqar-sentinel-1.openstack.svc:26379,zaqar-sentinel-2.openstack.svc:26379?socket_timeout=5&master=primary
+          image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/zaqar
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/zaqar
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: zaqar
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: zaqar-conf-beaabc468055
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: zaqar-sh-2f95c1f9896c
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:batch/v1:Job zaqar-chart/Job/openstack/zaqar-register-4059470c2ad4
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: register
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-register-4059470c2ad4
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-zaqar-keystone: [unknown]
+      labels:
+        app.kubernetes.io/component: register
+        app.kubernetes.io/instance: zaqar
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: zaqar
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/register.py
+            - /programs/registration.json
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: ZAQAR_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+          image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          name: register
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - keystone-api.openstack.svc:5000
+          env:
+            - name: AUTH_URL
+              value: http://keystone-api.openstack.svc:5000/v3
+            - name: ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: keystone-admin
+            - name: ZAQAR_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+          image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: zaqar
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: zaqar-register-programs-e71b22c2a15a
+---
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-9cacf40e6338
+apiVersion: v1
+data:
+  no-clients.sh: |
+    #!/bin/sh
+    # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
+    set -eu
+    sleep 5
+    # Local port in hexadecimal, and 01 for a connection that is established:
+    # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
+    established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
+    while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  proxy.cfg: |
+    # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
+    # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+
+    global
+      nbthread 1
+      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
+      maxconn 600
+      log stdout format raw daemon notice
+      # Room for a token and many roles in the headers, as uwsgi has.
+      tune.bufsize 66560
+      # The key of tls.crt is in tls.key.
+      ssl-load-extra-del-ext
+      # Uploads that have begun are finished.
+      hard-stop-after 1h
+
+    defaults
+      mode http
+      log global
+      # A pod that ends would close connections just as clients send the next request on them.
+      option httpclose
+      option forwardfor if-none
+      # A request whose client has given up leaves the queue.
+      option abortonclose
+      timeout http-request 60s
+      timeout connect 5s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 240s
+      http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
+      # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
+      timeout client 1h
+      timeout server 1h
+
+    listen api
+      bind :"${PORT}" "${TLS[*]}"
+      # The program writes links as its clients come: to it, all come without TLS.
+      http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      .endif
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
+    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+    """
+
+    import importlib
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
+  zaqar.sh: |
+    #!/bin/sh
+    # Runs a program of Zaqar, which reads in a file where its stores are: these groups of options have colons in their names, which
+    # the names of variables cannot have.
+    #
+    #   zaqar.sh PROGRAM ARGUMENT...      DATABASE_URL and STORE_URL in the environment
+    set -eu
+    export HOME=/var/lib/zaqar
+    folder=$HOME/zaqar.conf.d
+    umask 077
+    mkdir -p "$folder"
+    cat >"$folder/stores.conf" <<END
+    [drivers:management_store:sqlalchemy]
+    uri = $DATABASE_URL
+    [drivers:message_store:redis]
+    uri = $STORE_URL
+    END
+    exec "$@"
+  zaqar_api.py: |
+    """Zaqar's API, for uwsgi. By itself it answers 503 to the first page of a list with claimed messages."""
+
+    import typing
+
+    from zaqar.storage.redis.messages import MessageController
+    from zaqar.transport.wsgi.app import application
+
+    __all__ = ["application"]
+
+    list_messages = MessageController._list
+
+
+    def list_with_marker(
+        self: MessageController, queue: str, project: str | None = None, marker: str | None = None, *args: object, **options: object
+    ) -> typing.Iterator:
+        """It passes the marker on to the client of Redis, which refuses None."""
+        return list_messages(self, queue, project, marker or "", *args, **options)
+
+
+    MessageController._list = list_with_marker
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-api-programs-9cacf40e6338
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-conf-beaabc468055
+apiVersion: v1
+data:
+  zaqar.conf: |
+    [DEFAULT]
+    use_stderr = true
+    auth_strategy = keystone
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = zaqar
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = messaging
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [trustee]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = zaqar
+    user_domain_name = service
+
+    [drivers]
+    management_store = sqlalchemy
+    message_store = redis
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-conf-beaabc468055
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-register-programs-e71b22c2a15a
+apiVersion: v1
+data:
+  administrator.py: |
+    """The cloud as its administrator sees it, for the programs that prepare it."""
+
+    import os
+    import sys
+    import time
+
+    import keystoneauth1.exceptions
+    import keystoneauth1.identity
+    import keystoneauth1.session
+
+    from identity import Identity
+
+
+    def log(text):
+        print(text, flush=True)
+
+
+    def connect():
+        """Keystone's API as user admin; waits for a Keystone that does not answer yet."""
+        url = os.environ["AUTH_URL"]
+        auth = keystoneauth1.identity.v3.Password(
+            auth_url=url,
+            username="admin",
+            password=os.environ["ADMIN_PASSWORD"],
+            project_name="admin",
+            user_domain_name="Default",
+            project_domain_name="Default",
+        )
+        session = keystoneauth1.session.Session(auth=auth)
+        for _ in range(30):
+            try:
+                session.get_token()
+                return Identity(session, url)
+            except keystoneauth1.exceptions.Unauthorized as error:
+                remedy = "give admin the password that its Secret holds"
+                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+            except keystoneauth1.exceptions.ClientException as error:
+                log(f"waiting for Keystone: {error}")
+                time.sleep(5)
+        sys.exit("Keystone did not answer")
+  identity.py: |
+    """Keystone's API for the programs that prepare the cloud.
+
+    By keystoneauth1, which the images of all services have; openstacksdk is in some only.
+    """
+
+    from typing import Any
+
+    import keystoneauth1.adapter
+    import keystoneauth1.exceptions
+    import keystoneauth1.session
+
+    # As Keystone tells it: {"id": ..., "name": ...}
+    Entity = dict[str, Any]
+
+
+    class Identity:
+        def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            # A pod of Keystone's that is just replaced is no reason to fail.
+            self._api = keystoneauth1.adapter.Adapter(
+                session, endpoint_override=url, connect_retries=5, status_code_retries=5
+            )
+
+        def list(self, kind: str, **wanted: str) -> list[Entity]:
+            """All users, services or the like that have these values."""
+            return self._api.get(f"/{kind}s", params=wanted).json()[f"{kind}s"]
+
+        def find(self, kind: str, name: str, **wanted: str) -> Entity | None:
+            """The one of this name. Keystone makes no difference between capitals and small letters."""
+            return next(iter(self.list(kind, name=name, **wanted)), None)
+
+        def create(self, kind: str, **values: Any) -> Entity:
+            return self._api.post(f"/{kind}s", json={kind: values}).json()[kind]
+
+        def update(self, kind: str, one: Entity, **values: Any) -> None:
+            self.patch(f"/{kind}s/{one['id']}", {kind: values})
+
+        def delete(self, kind: str, one: Entity) -> None:
+            self._api.delete(f"/{kind}s/{one['id']}")
+
+        def get(self, path: str) -> Any:
+            """What is there, or None."""
+            try:
+                return self._api.get(path).json()
+            except keystoneauth1.exceptions.NotFound:
+                return None
+
+        def put(self, path: str, content: Any = None) -> None:
+            self._api.put(path, json=content)
+
+        def patch(self, path: str, content: Any) -> None:
+            self._api.patch(path, json=content)
+  register.py: |
+    """Makes sure that a service is in Keystone: users, roles, catalogue entries.
+
+    What is as it should be stays untouched. A password above all: setting it again would revoke every token of the
+    service that runs.
+
+    Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
+    """
+
+    import json
+    import os
+    import sys
+
+    import keystoneauth1.exceptions
+    import keystoneauth1.identity
+    import keystoneauth1.session
+
+    from administrator import connect, log
+
+
+    def password_works(user, scope, password):
+        auth = keystoneauth1.identity.v3.Password(
+            auth_url=os.environ["AUTH_URL"], user_id=user["id"], password=password, **scope
+        )
+        try:
+            keystoneauth1.session.Session(auth=auth).get_token()
+            return True
+        except keystoneauth1.exceptions.Unauthorized:
+            return False
+
+
+    def ensure(identity, kind, name, new=None, **home):
+        """The one of this name at home there, or else a new one; another service's program may make the same meanwhile."""
+        found = identity.find(kind, name, **home)
+        if found:
+            return found
+        try:
+            made = identity.create(kind, name=name, **home, **(new or {}))
+        except keystoneauth1.exceptions.Conflict:
+            return identity.find(kind, name, **home)
+        log(f"created {kind} {name}")
+        return made
+
+
+    def assign(identity, place, user, role):
+        """Gives a user a role; one that it has already changes nothing."""
+        identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+
+
+    def ensure_options(identity, user, options):
+        """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
+        if not user["enabled"] or not options.items() <= user["options"].items():
+            identity.update("user", user, enabled=True, options=options)
+            log(f"exempted user {user['name']} from rules for people's passwords")
+
+
+    def ensure_user(identity, services, options, wanted):
+        """A user, with its roles and a password that works."""
+        if "domain" in wanted:
+            domain = ensure(identity, "domain", wanted["domain"])
+            scope = dict(domain_id=domain["id"])
+            place = f"/domains/{domain['id']}"
+            home = {}
+        else:
+            domain = services
+            project = ensure(identity, "project", wanted["project"], domain_id=domain["id"])
+            scope = dict(project_id=project["id"])
+            place = f"/projects/{project['id']}"
+            home = dict(default_project_id=project["id"])
+        password = os.environ[wanted["password"]]
+        name = wanted["name"]
+        user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
+        for role in wanted["roles"]:
+            assign(identity, place, user, role)
+        for role in wanted.get("system_roles", []):
+            assign(identity, "/system", user, role)
+        # Before the password is tried, which may have expired, and before it is set, which would make it expire.
+        ensure_options(identity, user, options)
+        if not password_works(user, scope, password):
+            identity.update("user", user, password=password)
+            log(f"set the password of user {name}")
+
+
+    def ensure_service(identity, region, wanted):
+        """A catalogue entry with exactly the endpoints wanted in this region."""
+        known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if known:
+            service = known[0]
+        else:
+            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            log(f"created service {wanted['name']}")
+        for surplus in known[1:]:
+            identity.delete("service", surplus)
+            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+        for interface, url in wanted["endpoints"].items():
+            place = dict(service_id=service["id"], interface=interface, region_id=region)
+            found = identity.list("endpoint", **place)
+            if not found:
+                identity.create("endpoint", url=url, **place)
+                log(f"created endpoint {wanted['type']} {interface} {url}")
+            elif found[0]["url"] != url:
+                identity.update("endpoint", found[0], url=url)
+                log(f"changed endpoint {wanted['type']} {interface} to {url}")
+            for surplus in found[1:]:
+                identity.delete("endpoint", surplus)
+                log(f"deleted endpoint {wanted['type']} {interface} {surplus['url']}")
+        return service
+
+
+    def main(file):
+        with open(file) as opened:
+            wanted = json.load(opened)
+        identity = connect()
+        services = ensure(identity, "domain", wanted["domain"])
+        for role in wanted["roles"]:
+            ensure(identity, "role", role)
+        for user in wanted["users"]:
+            ensure_user(identity, services, wanted["user_options"], user)
+        for service in wanted["services"]:
+            made = ensure_service(identity, wanted["region"], service)
+            if "limits" in service:
+                # It is there for services that have limits.
+                import limits
+
+                limits.tell_endpoint(identity, wanted["region"], made, service["limits"])
+        log("registered")
+
+
+    if __name__ == "__main__":
+        main(sys.argv[1])
+  registration.json: |
+    {
+      "region": "RegionOne",
+      "domain": "service",
+      "roles": [],
+      "user_options": {
+        "ignore_change_password_upon_first_use": true,
+        "ignore_password_expiry": true,
+        "ignore_lockout_failure_attempts": true,
+        "ignore_user_inactivity": true,
+        "multi_factor_auth_enabled": false
+      },
+      "users": [
+        {
+          "name": "zaqar",
+          "password": "ZAQAR_PASSWORD",
+          "roles": [
+            "admin",
+            "service"
+          ],
+          "project": "service"
+        }
+      ],
+      "services": [
+        {
+          "type": "messaging",
+          "name": "zaqar",
+          "endpoints": {
+            "public": "https://messaging.cloud.example.org",
+            "internal": "http://zaqar-api.openstack.svc:8888",
+            "admin": "http://zaqar-api.openstack.svc:8888"
+          }
+        }
+      ]
+    }
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-register-programs-e71b22c2a15a
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-sh-2f95c1f9896c
+apiVersion: v1
+data:
+  zaqar.sh: |
+    #!/bin/sh
+    # Runs a program of Zaqar, which reads in a file where its stores are: these groups of options have colons in their names, which
+    # the names of variables cannot have.
+    #
+    #   zaqar.sh PROGRAM ARGUMENT...      DATABASE_URL and STORE_URL in the environment
+    set -eu
+    export HOME=/var/lib/zaqar
+    folder=$HOME/zaqar.conf.d
+    umask 077
+    mkdir -p "$folder"
+    cat >"$folder/stores.conf" <<END
+    [drivers:management_store:sqlalchemy]
+    uri = $DATABASE_URL
+    [drivers:message_store:redis]
+    uri = $STORE_URL
+    END
+    exec "$@"
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-sh-2f95c1f9896c
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-valkey-sentinel-sh-aba70dd18308
+apiVersion: v1
+data:
+  valkey-sentinel.sh: |
+    #!/bin/sh
+    # Runs one of three sentinels, which promote a replica when the primary server is lost: https://valkey.io/topics/sentinel/
+    #
+    #   valkey-sentinel.sh FOLDER FIRST_PRIMARY      PASSWORD and OWN_HOST in the environment
+    set -eu
+    file=$1/sentinel.conf
+    umask 077
+
+    # Addresses of Services stay. Names it would look up again and again, and stand still while the DNS is away.
+    until own=$(getent hosts "$OWN_HOST") && first=$(getent hosts "$2"); do sleep 1; done
+
+    # It writes into its own configuration whom it knows, and who was elected when. That part outlives a restart.
+    known=$(grep -sE '^sentinel (monitor|myid|known-[a-z]+|[a-z]+-epoch) ' "$file" ||
+      echo "sentinel monitor primary ${first%% *} 6379 2")
+
+    # Octavia 2024.1 has no option for a sentinel's password: anybody may ask who is primary, and nothing else.
+    cat >"$file.new" <<END
+    protected-mode no
+    user default on nopass -@all +ping +sentinel|masters +sentinel|get-master-addr-by-name
+    user sentinel on >$PASSWORD allchannels +@all
+    sentinel sentinel-user sentinel
+    sentinel sentinel-pass $PASSWORD
+    sentinel announce-ip ${own%% *}
+    $known
+    sentinel auth-pass primary $PASSWORD
+    sentinel down-after-milliseconds primary 5000
+    sentinel failover-timeout primary 15000
+    END
+    mv "$file.new" "$file"
+
+    # A connection that was begun while its Service had no pod keeps a processor busy: https://github.com/redis/redis/issues/9956
+    # With passwords that are set again, a sentinel connects anew.
+    ask() { REDISCLI_AUTH=$PASSWORD valkey-cli -p 26379 --user sentinel "$@"; }
+    while sleep 30; do
+      ask info stats | grep -qE '^instantaneous_eventloop_cycles_per_sec:[0-9]{4}' || continue
+      printf 'sentinel set primary auth-pass %s\nsentinel config set sentinel-pass %s\n' "$PASSWORD" "$PASSWORD" | ask || true
+    done &
+
+    exec valkey-server "$file" --sentinel
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-valkey-sentinel-sh-aba70dd18308
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-valkey-sh-e3bb8f34fe31
+apiVersion: v1
+data:
+  valkey.sh: |
+    #!/bin/sh
+    # Runs a server of Valkey, which has each change on its disk before it answers.
+    #
+    #   valkey.sh FOLDER [SENTINEL...]      PASSWORD and OWN_HOST in the environment
+    set -eu
+    folder=$1
+    shift
+
+    # The server that two of the three sentinels name: one alone may have missed a failover.
+    elected() {
+      for sentinel; do
+        timeout 3 valkey-cli -h "$sentinel" -p 26379 sentinel get-master-addr-by-name primary | head -n 1
+      done | sort | uniq -d | grep .
+    }
+
+    replication() {
+      until own=$(getent hosts "$OWN_HOST") && primary=$(elected "$@"); do sleep 1; done
+      [ "$primary" = "${own%% *}" ] || echo "replicaof $primary 6379"
+      echo "replica-announce-ip ${own%% *}"
+      echo "primaryauth $PASSWORD"
+      # One that is cut off from the others takes no more writes by the time that they replace it.
+      echo "min-replicas-to-write 1"
+      echo "min-replicas-max-lag 3"
+    }
+
+    exec valkey-server - <<END
+    dir $folder
+    requirepass $PASSWORD
+    protected-mode no
+    appendonly yes
+    appendfsync always
+    save ""
+    $([ $# = 0 ] || replication "$@")
+    END
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-valkey-sh-e3bb8f34fe31
+  namespace: openstack
+---
+# kubernetes:core/v1:Service zaqar-chart/Service/openstack/zaqar-api
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-api
+  namespace: openstack
+spec:
+  ports:
+    - name: api
+      port: 8888
+      protocol: TCP
+      targetPort: api
+  selector:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/name: zaqar
+  type: ClusterIP
+---
+# kubernetes:core/v1:Service zaqar-chart/Service/openstack/zaqar-sentinel
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-sentinel
+  namespace: openstack
+spec:
+  clusterIP: None
+  ports:
+    - name: server
+      port: 26379
+      protocol: TCP
+      targetPort: server
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/name: zaqar
+---
+# kubernetes:core/v1:Service zaqar-chart/Service/openstack/zaqar-sentinel-0
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-sentinel-0
+  namespace: openstack
+spec:
+  ports:
+    - name: server
+      port: 26379
+      protocol: TCP
+      targetPort: server
+  selector:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/name: zaqar
+    statefulset.kubernetes.io/pod-name: zaqar-sentinel-0
+  type: ClusterIP
+---
+# kubernetes:core/v1:Service zaqar-chart/Service/openstack/zaqar-sentinel-1
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-sentinel-1
+  namespace: openstack
+spec:
+  ports:
+    - name: server
+      port: 26379
+      protocol: TCP
+      targetPort: server
+  selector:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/name: zaqar
+    statefulset.kubernetes.io/pod-name: zaqar-sentinel-1
+  type: ClusterIP
+---
+# kubernetes:core/v1:Service zaqar-chart/Service/openstack/zaqar-sentinel-2
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-sentinel-2
+  namespace: openstack
+spec:
+  ports:
+    - name: server
+      port: 26379
+      protocol: TCP
+      targetPort: server
+  selector:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/name: zaqar
+    statefulset.kubernetes.io/pod-name: zaqar-sentinel-2
+  type: ClusterIP
+---
+# kubernetes:core/v1:Service zaqar-chart/Service/openstack/zaqar-store
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: store
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-store
+  namespace: openstack
+spec:
+  clusterIP: None
+  ports:
+    - name: server
+      port: 6379
+      protocol: TCP
+      targetPort: server
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: store
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/name: zaqar
+---
+# kubernetes:core/v1:Service zaqar-chart/Service/openstack/zaqar-store-0
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: store
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-store-0
+  namespace: openstack
+spec:
+  ports:
+    - name: server
+      port: 6379
+      protocol: TCP
+      targetPort: server
+  selector:
+    app.kubernetes.io/component: store
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/name: zaqar
+    statefulset.kubernetes.io/pod-name: zaqar-store-0
+  type: ClusterIP
+---
+# kubernetes:core/v1:Service zaqar-chart/Service/openstack/zaqar-store-1
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: store
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-store-1
+  namespace: openstack
+spec:
+  ports:
+    - name: server
+      port: 6379
+      protocol: TCP
+      targetPort: server
+  selector:
+    app.kubernetes.io/component: store
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/name: zaqar
+    statefulset.kubernetes.io/pod-name: zaqar-store-1
+  type: ClusterIP
+---
+# kubernetes:core/v1:Service zaqar-chart/Service/openstack/zaqar-store-2
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    pulumi.com/skipAwait: "true"
+  labels:
+    app.kubernetes.io/component: store
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-store-2
+  namespace: openstack
+spec:
+  ports:
+    - name: server
+      port: 6379
+      protocol: TCP
+      targetPort: server
+  selector:
+    app.kubernetes.io/component: store
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/name: zaqar
+    statefulset.kubernetes.io/pod-name: zaqar-store-2
+  type: ClusterIP
+---
+# kubernetes:core/v1:ServiceAccount zaqar-chart/ServiceAccount/openstack/zaqar
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar
+  namespace: openstack
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy zaqar-chart/NetworkPolicy/openstack/zaqar
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 53
+          protocol: UDP
+        - port: 53
+          protocol: TCP
+    - ports:
+        - port: 3306
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 5000
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 8888
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 6379
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 26379
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 80
+          protocol: TCP
+      to:
+        - ipBlock:
+            cidr: 0.0.0.0/0
+            except:
+              - 10.0.0.0/8
+              - 100.64.0.0/10
+              - 169.254.0.0/16
+              - 172.16.0.0/12
+              - 192.168.0.0/16
+        - ipBlock:
+            cidr: ::/0
+            except:
+              - fc00::/7
+              - fe80::/10
+    - ports:
+        - port: 443
+          protocol: TCP
+      to:
+        - ipBlock:
+            cidr: 0.0.0.0/0
+            except:
+              - 10.0.0.0/8
+              - 100.64.0.0/10
+              - 169.254.0.0/16
+              - 172.16.0.0/12
+              - 192.168.0.0/16
+        - ipBlock:
+            cidr: ::/0
+            except:
+              - fc00::/7
+              - fe80::/10
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: zaqar
+      app.kubernetes.io/name: zaqar
+  policyTypes:
+    - Ingress
+    - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy zaqar-chart/NetworkPolicy/openstack/zaqar-api
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-api
+  namespace: openstack
+spec:
+  ingress:
+    - ports:
+        - port: 8888
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: zaqar
+      app.kubernetes.io/name: zaqar
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy zaqar-chart/NetworkPolicy/openstack/zaqar-sentinel
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-sentinel
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: zaqar
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: zaqar
+      ports:
+        - port: 26379
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: sentinel
+      app.kubernetes.io/instance: zaqar
+      app.kubernetes.io/name: zaqar
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy zaqar-chart/NetworkPolicy/openstack/zaqar-store
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: store
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-store
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: zaqar
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: zaqar
+      ports:
+        - port: 6379
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: store
+      app.kubernetes.io/instance: zaqar
+      app.kubernetes.io/name: zaqar
+  policyTypes:
+    - Ingress
+---
+# kubernetes:policy/v1:PodDisruptionBudget zaqar-chart/PodDisruptionBudget/openstack/zaqar-api
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: api
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-api
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: api
+      app.kubernetes.io/instance: zaqar
+      app.kubernetes.io/name: zaqar
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget zaqar-chart/PodDisruptionBudget/openstack/zaqar-jobs
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: jobs
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-jobs
+  namespace: openstack
+spec:
+  minAvailable: 2
+  selector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - db-sync
+          - register
+    matchLabels:
+      app.kubernetes.io/instance: zaqar
+      app.kubernetes.io/name: zaqar
+---
+# kubernetes:policy/v1:PodDisruptionBudget zaqar-chart/PodDisruptionBudget/openstack/zaqar-sentinel
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-sentinel
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: sentinel
+      app.kubernetes.io/instance: zaqar
+      app.kubernetes.io/name: zaqar
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget zaqar-chart/PodDisruptionBudget/openstack/zaqar-store
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: store
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-store
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: store
+      app.kubernetes.io/instance: zaqar
+      app.kubernetes.io/name: zaqar
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:core/v1:Secret database-zaqar-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+    k8s.mariadb.com/watch: ""
+  name: zaqar-database
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:Database database-zaqar-database-zaqar
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: Database
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar
+  namespace: openstack
+spec:
+  characterSet: utf8mb4
+  cleanupPolicy: Skip
+  collate: utf8mb4_general_ci
+  mariaDbRef:
+    name: database
+  name: zaqar
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:Grant database-zaqar-grant-zaqar-zaqar
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: Grant
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-zaqar
+  namespace: openstack
+spec:
+  cleanupPolicy: Delete
+  database: zaqar
+  grantOption: false
+  host: "%"
+  mariaDbRef:
+    name: database
+  privileges:
+    - ALL PRIVILEGES
+  table: "*"
+  username: zaqar
+---
+# kubernetes:k8s.mariadb.com/v1alpha1:User database-zaqar-user
+apiVersion: k8s.mariadb.com/v1alpha1
+kind: User
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: database
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar
+  namespace: openstack
+spec:
+  cleanupPolicy: Delete
+  host: "%"
+  mariaDbRef:
+    name: database
+  maxUserConnections: 0
+  name: zaqar
+  passwordSecretKeyRef:
+    key: password
+    name: zaqar-database
+---
+# random:index/randomPassword:RandomPassword database-zaqar-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true
+---
+# kubernetes:core/v1:Secret zaqar-keystone-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: keystone
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-keystone
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# kubernetes:core/v1:Secret zaqar-signed-url-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: signed-url
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-signed-url
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# kubernetes:core/v1:Secret zaqar-store-secret
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: store
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-store
+  namespace: openstack
+stringData: "[secret]"
+type: Opaque
+---
+# random:index/randomPassword:RandomPassword zaqar-keystone-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true
+---
+# random:index/randomPassword:RandomPassword zaqar-signed-url-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true
+---
+# random:index/randomPassword:RandomPassword zaqar-store-password
+length: 32
+lower: true
+minLower: 1
+minNumeric: 1
+minSpecial: 0
+minUpper: 1
+numeric: true
+special: false
+upper: true
