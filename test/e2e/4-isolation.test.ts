@@ -46,7 +46,9 @@ test("No password stands in a ConfigMap, an argument, a log or the state", async
   assert.ok(passwords.length > 2 * Object.keys(databases).length);
   const cloud = readFileSync(join(project, ".genestack", "clouds.yaml"), "utf8");
   passwords.push(/password: "?([^"\n]+)/.exec(cloud)![1]!);
-  assert.ok(passwords.every((password) => password.length >= 20));
+  // mariadb-operator generates the root password, with 16 characters.
+  const root = (await secret("database-root")).password;
+  assert.ok(passwords.every((password) => password.length >= (password === root ? 16 : 20)));
   const places: Record<string, string> = {
     "the objects": await kubectl(
       "get",
