@@ -56,7 +56,7 @@ export function consequencesOf({ changes, added, removed, encrypted = [] }: Diff
     migrations: lasting.flatMap(migrationIn),
     catalogue: distinct(lasting.flatMap(catalogueChangesIn)),
     restarts: lasting.flatMap(restartIn),
-    options: lasting.flatMap(optionsIn),
+    options: distinct(lasting.flatMap(optionsIn)),
     images: distinct(lasting.flatMap(imagesIn)),
     sizes: lasting.flatMap(sizesIn),
     encrypted,

@@ -41,6 +41,7 @@ export function barbican({ publicUrl }: Pick<BarbicanArgs, "publicUrl">) {
     secrets: { kek: "filled" },
     checksUpgrades: true,
     migrations: { "db-sync": [manage, "upgrade"] },
+    jobOptions: {},
     jobs: { kek: { ...keysPod("fill", kek.secret, kek.file, kek.text), accounts: false } },
     cronJobs: {
       // Rows of what was deleted, or has expired, more than 30 days ago.

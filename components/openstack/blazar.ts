@@ -66,6 +66,7 @@ export function blazar({
         "head",
       ],
     },
+    jobOptions: {},
     jobs: {
       // Of the hosts that can be reserved.
       pool: {

@@ -87,6 +87,7 @@ export function ceilometer({
         : {}),
     },
     migrations: {},
+    jobOptions: {},
     jobs: {
       resources: {
         command: pythonCommand("ceilometer_resources.py", JSON.stringify(archivePolicy)),

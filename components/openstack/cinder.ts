@@ -189,6 +189,7 @@ export function cinder({
     identity: tenant?.identity,
     checksUpgrades: true,
     migrations: { "db-sync": [manage, "db", "sync"] },
+    jobOptions: {},
     jobs: {
       "volume-types": { command: pythonCommand("volume_types.py", ...names), dependsOn: ["Job/db-sync"] },
       ...tenant?.jobs,

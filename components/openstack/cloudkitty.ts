@@ -93,6 +93,7 @@ export function cloudkitty(args: CloudkittySurroundings) {
       "db-sync": [`${environment}/bin/cloudkitty-dbsync`, "upgrade"],
       "storage-init": [`${environment}/bin/cloudkitty-storage-init`],
     },
+    jobOptions: { "storage-init": ["storage"] },
     ...(prices
       ? {
           afterwards: {

@@ -75,7 +75,8 @@ function renderOption(name: string, value: OptionValue, type: Option | undefined
 }
 
 /** What is left, and the named groups, which go elsewhere; of their shared options the others keep what they need. */
-export function splitGroups(all: Groups, { groups, shared = {} }: OwnGroups): [rest: Groups, moved: Groups] {
+export function splitGroups(all: Groups, own: OwnGroups): [rest: Groups, moved: Groups] {
+  const { groups, shared = {} } = own;
   const rest = { ...all };
   const moved: Groups = {};
   for (const name of groups) {
@@ -87,6 +88,12 @@ export function splitGroups(all: Groups, { groups, shared = {} }: OwnGroups): [r
       const kept = shared[option]?.(value);
       if (kept !== undefined) (rest[name] ??= {})[option] = kept;
     }
+  }
+  for (const [name, listed] of Object.entries(own.options ?? {})) {
+    const options = Object.entries(rest[name] ?? {});
+    delete rest[name];
+    for (const [option, value] of options)
+      ((listed.includes(option) ? moved : rest)[name] ??= {})[option] = value;
   }
   return [rest, moved];
 }

@@ -54,6 +54,11 @@ export interface ServiceDescription<Options = Configuration> {
   jobs?: Record<string, Pod>;
   /** Jobs once all workloads run what they shall run: what must not be done under older programs. Repeatable. */
   afterwards?: Record<string, Pod>;
+  /**
+   * Job -> the groups, or options as `group.option`, that its result depends on. No other option makes a Job run again.
+   * Default: every option makes every Job run again.
+   */
+  jobOptions?: Record<string, string[]>;
   cronJobs?: Record<string, Pod & { schedule: string }>;
   /** What it needs in Keystone beside its user and its entries in the catalogue. */
   identity?: Identity;
@@ -102,6 +107,8 @@ export interface WebAccess {
 /** Groups that a program alone reads, but for some options in them. */
 export interface OwnGroups {
   groups: string[];
+  /** Group -> single options that it alone reads, in other groups. */
+  options?: Record<string, string[]>;
   /** Option -> what the others are to read, given what the program reads; undefined where the default does for them. */
   shared?: Record<string, (value: OptionValue) => OptionValue | undefined>;
 }

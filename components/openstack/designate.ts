@@ -123,6 +123,7 @@ export function designate(args: DesignateSurroundings) {
         ...(isRestored ? ["--restored"] : []),
       ),
     },
+    jobOptions: {},
     // Neutron, for the reverse names of floating addresses.
     calls: ["neutron"],
     config: config("designate", {

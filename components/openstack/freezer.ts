@@ -22,6 +22,7 @@ export const freezer = {
     api: wsgi("freezer_api.service:initialize_app", { port: 9090, health: "/healthcheck" }),
   },
   migrations: { "db-sync": pythonCommand("freezer_database.py") },
+  jobOptions: {},
   config: config("freezer", {
     "freezer-api.conf": {
       storage: { backend: "sqlalchemy", driver: "sqlalchemy" },

@@ -121,6 +121,7 @@ export function glance({
         `${environment}/etc/glance/metadefs`,
       ]),
     },
+    jobOptions: {},
     afterwards: { "db-contract": { command: [manage, "db_contract"] } },
     cronJobs: {
       // Rows of what was deleted more than 30 days ago; not those of images, whose ids must not be given again.

@@ -62,6 +62,7 @@ export function gnocchi(args: GnocchiSurroundings) {
     },
     ...{ claims, egress, texts },
     migrations: { "db-sync": [upgrade, "--skip-storage", "--skip-incoming"] },
+    jobOptions: { "db-sync": ["archive_policy"], "store-upgrade": ["storage", "incoming"] },
     jobs: {
       "store-upgrade": {
         command: [upgrade, "--skip-index", "--skip-archive-policies-creation"],

@@ -119,6 +119,7 @@ export function heat({
     secrets: { "domain-admin": "password", encryption: "filled" },
     checksUpgrades: true,
     migrations: { "db-sync": [manage, "db_sync"] },
+    jobOptions: {},
     jobs: { encryption: { ...keysPod("fill", encryption.secret, encryption.key, "{hex}"), accounts: false } },
     cronJobs: {
       // Stacks that were deleted more than 30 days ago.

@@ -87,6 +87,7 @@ export function ironic({
     },
     checksUpgrades: true,
     migrations: { "db-sync": [`${environment}/bin/ironic-dbsync`, "upgrade"] },
+    jobOptions: {},
     jobs: pxe?.jobs,
     texts: { ...pxe?.texts, ...ca?.texts },
     secrets: pxe?.secrets,

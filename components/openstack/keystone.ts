@@ -180,6 +180,16 @@ export function keystone({
       ...providers.secrets,
     },
     migrations: { "db-sync": [keystoneManage, "db_sync", "--expand"] },
+    jobOptions: {
+      bootstrap: [
+        "assignment.driver",
+        "catalog.driver",
+        "identity.default_domain_id",
+        "identity.driver",
+        "resource.driver",
+        "role.driver",
+      ],
+    },
     jobs: {
       "fernet-setup": keysPod("setup", fernet.secret, `${keys}`),
       "credential-setup": keysPod("setup", credential.secret, credential.keys),

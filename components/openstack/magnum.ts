@@ -89,6 +89,7 @@ export function magnum({
     secrets: { "domain-admin": "password" },
     texts: ca?.texts,
     migrations: { "db-sync": [`${environment}/bin/magnum-db-manage`, "upgrade"] },
+    jobOptions: {},
     calls: ["heat", "cinder", "glance", "barbican", "neutron", "nova", "octavia"],
     // Clusters, the one that makes them included, and charts.
     egress: [443, 6443],

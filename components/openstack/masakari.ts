@@ -66,6 +66,7 @@ export function masakari({
     },
     checksUpgrades: true,
     migrations: { "db-sync": [`${environment}/bin/masakari-manage`, "db", "sync"] },
+    jobOptions: {},
     calls: ["nova"],
     config: config("masakari", {
       [file]: {

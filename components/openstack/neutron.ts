@@ -66,6 +66,7 @@ export function neutron(args: NeutronSurroundings) {
         ...["upgrade", "heads"],
       ],
     },
+    jobOptions: {},
     // OVN has what the databases had before.
     ...(restore === undefined ? {} : { afterwards: { "ovn-sync": ovnSync(args, restore) } }),
     cronJobs: { "ovn-repair": ovnRepair(args) },

@@ -3,7 +3,7 @@ import { type Checked, type Config, config } from "../../releases/catalogue/type
 import { podNames } from "../stateful-set";
 import { apiPorts } from "./api-ports";
 import { untilListening } from "./await-connections";
-import { environmentName, type OptionValue } from "./configuration";
+import { environmentName } from "./configuration";
 import { consumer, type Pod, type ServiceDescription, type Workload, wsgi } from "./description";
 import { keyManager, keyManagerClient } from "./key-manager";
 import type { Neutron } from "./neutron";
@@ -17,6 +17,7 @@ import {
 import { consolePorts } from "./nova/libvirt";
 import { bareMetal } from "./nova/bare-metal";
 import { certificates, certificatesJob, serversMove } from "./nova/migration";
+import { apiFile, programFiles, schedulerFile } from "./nova/program-files";
 import { reservationFilters } from "./nova/reservations";
 import { environment, pythonCommand } from "./program";
 import { seed } from "./seed";
@@ -57,12 +58,13 @@ const manage = (...words: string[]) => [`${environment}/bin/nova-manage`, ...wor
 const api = (name: string): EnvValues[] => [
   { name: "OS_DEFAULT__HOST", value: name },
   // The first one is the paste pipeline, which the image has.
-  { name: "OS_NOVA_CONFIG_FILES", value: `${environment}/etc/nova/api-paste.ini;/etc/nova/nova.conf` },
+  {
+    name: "OS_NOVA_CONFIG_FILES",
+    value: `${environment}/etc/nova/api-paste.ini;/etc/nova/nova.conf;/etc/nova/${apiFile}`,
+  },
   // Between requests uwsgi gives green threads no time, and RabbitMQ closes connections without a heartbeat.
   { name: environmentName("oslo_messaging_rabbit", "heartbeat_in_pthread"), value: "true" },
 ];
-
-const schedulerFile = "nova-scheduler.conf";
 
 /** The first scheduler alone looks for new hosts, as Nova wants it: together they would map a host twice. */
 const scheduler = [
@@ -70,11 +72,6 @@ const scheduler = [
   '[ "$(hostname)" = nova-scheduler-0 ] || export OS_SCHEDULER__DISCOVER_HOSTS_IN_CELLS_INTERVAL=-1; exec "$@"',
   ...["sh", `${environment}/bin/nova-scheduler`],
 ];
-
-/** Who is no scheduler only asks whether these are among the filters, as they are by default. */
-const affinityFilters = ["ServerGroupAffinityFilter", "ServerGroupAntiAffinityFilter"];
-const withoutAffinity = (filters: OptionValue) =>
-  affinityFilters.every((filter) => String(filters).includes(filter)) ? undefined : filters;
 
 /** The conductor and the scheduler exit if Placement does not answer when they start. */
 const awaitPlacement = { placement: { command: untilListening("placement-api", apiPorts.placement) } };
@@ -132,12 +129,14 @@ export function nova(args: NovaSurroundings) {
       api: {
         ...wsgi("nova.api.openstack.compute.wsgi:init_application", { port: 8774, health: "/" }),
         env: api("nova-api"),
+        files: ["nova.conf", apiFile],
         dependsOn: ["StatefulSet/conductor", "StatefulSet/scheduler"],
       },
       // For Neutron's agents on the nodes. It has no address outside of the cluster, and believes who knows the secret.
       metadata: {
         ...wsgi("nova.api.metadata.wsgi:init_application", { port: 8775, health: "/" }),
         env: [...api("nova-metadata"), sharedSecret],
+        files: ["nova.conf", apiFile],
         ...afterConductor,
       },
       conductor: consumer([`${environment}/bin/nova-conductor`], { env: pools, init: awaitPlacement }),
@@ -158,6 +157,7 @@ export function nova(args: NovaSurroundings) {
       // cell0 and the cell of [database].
       "db-sync": manage("db", "sync"),
     },
+    jobOptions: { "discover-hosts": ["DEFAULT.compute_driver"] },
     ...(compute.driver === "libvirt" && serversMove(compute)
       ? { secrets: { [certificates]: "filled" }, jobs: { [certificates]: certificatesJob(compute) } }
       : {}),
@@ -183,19 +183,7 @@ export function nova(args: NovaSurroundings) {
       },
     },
     overlays: { ...groupFiles(computeGroups), ...machines?.overlays },
-    programFiles: {
-      [schedulerFile]: {
-        groups: ["scheduler", "filter_scheduler", "metrics"],
-        // The conductor counts attempts and asks for affinity, nova-compute tells of its servers, all of devices.
-        shared: {
-          max_attempts: (value) => value,
-          enabled_filters: withoutAffinity,
-          weight_classes: (value) => value,
-          track_instance_changes: (value) => value,
-          pci_in_placement: (value) => value,
-        },
-      },
-    },
+    programFiles,
     calls: ["glance", "placement", "neutron", "cinder", "barbican", ...(machines?.calls ?? [])],
     egress: console === "novnc" ? [consolePorts] : [],
     config: config("nova", {

@@ -77,6 +77,7 @@ export function octavia(args: OctaviaSurroundings) {
       "db-sync": [`${environment}/bin/octavia-db-manage`, "upgrade", "head"],
       ...amphora?.migrations,
     },
+    jobOptions: {},
     jobs: amphora?.jobs,
     cronJobs: amphora?.cronJobs,
     secrets: amphora?.secrets,

@@ -21,6 +21,7 @@ export const placement = {
   workloads: { api: wsgi("placement.wsgi:init_application", { port: 8778, health: "/" }) },
   checksUpgrades: true,
   migrations: { "db-sync": [`${environment}/bin/placement-manage`, "db", "sync"] },
+  jobOptions: {},
   config: config("placement", {
     // Otherwise instances that are asked for at once all go to the same host first.
     "placement.conf": { placement: { randomize_allocation_candidates: true } },

@@ -14,6 +14,7 @@ import type { Configuration } from "./configuration";
 import { hasUser, mainWorkload, type ServiceDescription } from "./description";
 import { filledSecret } from "./filled-secret";
 import { hostDatabasePolicies } from "./host-network";
+import { decoupleJobs } from "./job-config";
 import { limitsSecrets } from "./limits";
 import { withProgramFolders } from "./program-folders";
 import { internalUrl } from "./service-url";
@@ -169,6 +170,7 @@ export class OpenStackService extends pulumi.ComponentResource {
         values: withProgramFolders(values),
         patches: args.patches,
         transformers: { resources: hostDatabasePolicies(values, args.database) },
+        postRender: (objects) => decoupleJobs(objects, description),
         check: (objects) => {
           this.rendered = objects;
           checkObjects(objects);

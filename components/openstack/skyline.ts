@@ -131,6 +131,7 @@ export function skyline({
       },
     },
     migrations: {},
+    jobOptions: {},
     jobs: { "db-sync": { command: pythonCommand("skyline.py"), ...programs } },
     secrets: { keystone: "password", "secret-key": "password" },
     identity: { users: { skyline: { secret: "keystone", roles: ["admin"] } } },

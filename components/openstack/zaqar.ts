@@ -68,6 +68,7 @@ export function zaqar(args: ZaqarSurroundings) {
       ...store.workloads,
     },
     migrations: {},
+    jobOptions: { "db-sync": ["drivers"] },
     jobs: {
       "db-sync": {
         command: program(`${environment}/bin/zaqar-sql-db-manage`, "upgrade", "head"),

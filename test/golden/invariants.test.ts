@@ -25,6 +25,7 @@ const hostLevel: Record<string, string> = {
 };
 
 const hashed = /-[0-9a-f]{12}$/;
+const isJobCopy = ({ metadata }: { metadata: { name: string } }) => metadata.name.endsWith("-job-config");
 const instance = "app.kubernetes.io/instance";
 
 /** Several files as `toJson` of Helm's templates writes them. */
@@ -254,7 +255,7 @@ for (const stack of stacks) {
   });
 
   test(`${stack}: configuration is immutable, named by its content, and free of secrets`, () => {
-    for (const { metadata, immutable, data } of ofKind("ConfigMap")) {
+    for (const { metadata, immutable, data } of ofKind("ConfigMap").filter((map) => !isJobCopy(map))) {
       assert.equal(immutable, true, metadata.name);
       const files = Object.entries<string>(data);
       const content = files.length === 1 ? files[0]![1] : goJson(data);
@@ -263,6 +264,21 @@ for (const stack of stacks) {
       for (const [file, text] of files)
         if (file.endsWith(".conf"))
           assert.doesNotMatch(text, /^(\w*password|connection|transport_url|\w*secret_key) *=/m, file);
+    }
+  });
+
+  test(`${stack}: a mutable copy repeats immutable files, and only Jobs mount it`, () => {
+    const copies = ofKind("ConfigMap").filter(isJobCopy);
+    assert.ok(copies.length > 0);
+    for (const { metadata, data } of copies) {
+      const originals = ofKind("ConfigMap").filter(({ immutable }) => immutable);
+      for (const [file, text] of Object.entries(data))
+        assert.ok(
+          originals.some((original) => original.data[file] === text),
+          `${metadata.name}: ${file}`,
+        );
+      const readers = pods.filter(({ spec }) => JSON.stringify(spec).includes(`"${metadata.name}"`));
+      assert.deepEqual([...new Set(readers.map(({ object }) => object.kind))], ["Job"], metadata.name);
     }
   });
 
@@ -316,7 +332,8 @@ for (const stack of stacks) {
         .filter((name) => name !== "keystone-admin" || labels[instance] === "keystone")
         .filter((name) => JSON.stringify(containers).includes(`"${name}"`));
       const expected = object.kind === "CronJob" ? [] : read.map((name) => `genestack.io/secret-${name}`);
-      assert.deepEqual(Object.keys(annotations).sort(), expected.sort(), title);
+      const versions = Object.keys(annotations).filter((key) => key !== "genestack.io/options");
+      assert.deepEqual(versions.sort(), expected.sort(), title);
     }
   });
 }

@@ -14,6 +14,7 @@ import {
   migrationOptions,
   serversMove,
 } from "./migration";
+import { computeFile } from "./program-files";
 
 const nodes = z.record(z.string(), z.string()).optional();
 
@@ -60,7 +61,7 @@ export interface ComputeGroup {
   config?: Config<"nova">;
 }
 
-/** File of a group's own options. Not nova-compute.conf, which nova-compute would read without being told. */
+/** File of a group's own options. nova-compute.conf is that of all compute nodes. */
 export const groupFile = (group: string) => `nova-compute-${group}.conf`;
 
 /** The files of all groups. */
@@ -110,7 +111,7 @@ const env: EnvValues[] = [
 
 /** It takes no request from anyone but the queue, knows nothing of the databases, and is one per node. */
 export function novaCompute(further: string[], options: Partial<Workload>): Workload {
-  const files = ["nova.conf", ...further];
+  const files = ["nova.conf", computeFile, ...further];
   const command = [
     `${environment}/bin/nova-compute`,
     ...files.map((file) => `--config-file=/etc/nova/${file}`),

@@ -471,7 +471,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-db-sync-3b147f4af84e
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-db-sync-78c84df1e0af
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -483,7 +483,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-db-sync-3b147f4af84e
+  name: barbican-db-sync-78c84df1e0af
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -647,11 +647,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-conf-ca7f8ddf9fdc
+                  name: barbican-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-kek-cba004c4c754
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-kek-a9c8a7367f2a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -663,7 +663,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-kek-cba004c4c754
+  name: barbican-kek-a9c8a7367f2a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -748,7 +748,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-conf-ca7f8ddf9fdc
+                  name: barbican-job-config
         - name: programs
           projected:
             sources:
@@ -1124,6 +1124,59 @@ metadata:
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
   name: barbican-conf-ca7f8ddf9fdc
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-job-config
+apiVersion: v1
+data:
+  barbican.conf: |
+    [DEFAULT]
+    use_stderr = true
+    host_href = https://key-manager.genestack.test
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = barbican
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.genestack.test/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = key-manager
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [oslo_policy]
+    enforce_new_defaults = true
+
+    [secretstore]
+    enabled_secretstore_plugins = store_crypto
+
+    [crypto]
+    enabled_crypto_plugins = simple_crypto
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: barbican
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: barbican
+    app.kubernetes.io/part-of: genestack
+  name: barbican-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-kek-programs-56357d3494f0

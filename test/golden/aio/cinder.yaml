@@ -1558,7 +1558,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-cb182d6233fa
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-b446dc39d265
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1570,7 +1570,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-db-sync-cb182d6233fa
+  name: cinder-db-sync-b446dc39d265
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1780,13 +1780,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-d5a193b8c36b
+                  name: cinder-job-config
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-d194b120c485
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-75d750b0387a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1798,7 +1798,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-online-migrations-d194b120c485
+  name: cinder-online-migrations-75d750b0387a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2008,7 +2008,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-d5a193b8c36b
+                  name: cinder-job-config
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - emptyDir: {}
@@ -2178,7 +2178,7 @@ spec:
               - configMap:
                   name: cinder-register-programs-506e5630ea82
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-7809a34ed5a6
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-c4c3514f0dc9
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2190,7 +2190,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-volume-types-7809a34ed5a6
+  name: cinder-volume-types-c4c3514f0dc9
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2406,7 +2406,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-d5a193b8c36b
+                  name: cinder-job-config
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - name: programs
@@ -2789,6 +2789,121 @@ metadata:
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
   name: cinder-files-shares-17133cd00888
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-job-config
+apiVersion: v1
+data:
+  cinder.conf: |
+    [DEFAULT]
+    use_stderr = true
+    enabled_backends = files
+    default_volume_type = files
+    backup_driver = cinder.backup.drivers.posix.PosixBackupDriver
+    backup_posix_path = /var/lib/cinder-backups
+    backup_file_size = 134217728
+    backup_max_operations = 2
+    glance_catalog_info = image:glance:internalURL
+    state_path = /var/lib/cinder
+    api_paste_config = /var/lib/openstack/etc/cinder/api-paste.ini
+    resource_query_filters_file = /var/lib/openstack/etc/cinder/resource_filters.json
+    rootwrap_config = /var/lib/openstack/etc/cinder/rootwrap.conf
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = cinder
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = noop
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = cinder
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.genestack.test/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = volumev3
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [nova]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = cinder
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    interface = internal
+    region_name = RegionOne
+
+    [service_user]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = cinder
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    send_service_user_token = true
+
+    [barbican_service_user]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = cinder
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [files]
+    volume_backend_name = files
+    backend_host = cinder-volume-files
+    nfs_shares_config = /etc/cinder/files.shares
+    volume_driver = cinder_nfs.NfsDriver
+    nfs_snapshot_support = true
+    nas_secure_file_operations = false
+    nas_secure_file_permissions = true
+
+    [key_manager]
+    backend = barbican
+
+    [barbican]
+    barbican_endpoint_type = internal
+    barbican_region_name = RegionOne
+    auth_endpoint = http://keystone-api.openstack.svc:5000/v3
+    send_service_user_token = true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-506e5630ea82

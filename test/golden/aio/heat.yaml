@@ -1190,7 +1190,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-db-sync-9490537f0949
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-db-sync-2108ce64c819
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1202,7 +1202,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-db-sync-9490537f0949
+  name: heat-db-sync-2108ce64c819
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1391,11 +1391,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-9042b9663d88
+                  name: heat-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-encryption-f2d4b14a089d
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-encryption-dce23c09913e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1407,7 +1407,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-encryption-f2d4b14a089d
+  name: heat-encryption-dce23c09913e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1490,7 +1490,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-9042b9663d88
+                  name: heat-job-config
         - name: programs
           projected:
             sources:
@@ -2361,6 +2361,95 @@ metadata:
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
   name: heat-encryption-programs-56357d3494f0
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-job-config
+apiVersion: v1
+data:
+  heat.conf: |
+    [DEFAULT]
+    use_stderr = true
+    num_engine_workers = 1
+    region_name_for_services = RegionOne
+    stack_user_domain_name = heat
+    stack_domain_admin = heat_domain_admin
+    reauthentication_auth_method = trusts
+    trusts_delegated_roles =
+    heat_metadata_server_url = https://cloudformation.genestack.test
+    heat_waitcondition_server_url = https://cloudformation.genestack.test/v1/waitcondition
+    server_keystone_endpoint_type = public
+    environment_dir = /var/lib/openstack/etc/heat/environment.d
+    template_dir = /var/lib/openstack/etc/heat/templates
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 5
+    max_overflow = 10
+    pool_timeout = 300
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = heat
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = noop
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = heat
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.genestack.test/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = orchestration
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [trustee]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = heat
+    user_domain_name = service
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [clients]
+    endpoint_type = internalURL
+
+    [clients_heat]
+    endpoint_type = publicURL
+
+    [clients_keystone]
+    auth_uri = http://keystone-api.openstack.svc:5000
+
+    [paste_deploy]
+    api_paste_config = /var/lib/openstack/etc/heat/api-paste.ini
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-policy-yaml-39d75b590d1b

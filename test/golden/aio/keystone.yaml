@@ -819,7 +819,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-bootstrap-e9b81fc90317
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-bootstrap-ad8a69583045
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -831,7 +831,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-bootstrap-e9b81fc90317
+  name: keystone-bootstrap-ad8a69583045
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -844,6 +844,7 @@ spec:
   template:
     metadata:
       annotations:
+        genestack.io/options: e3b0c44298fc
         genestack.io/secret-keystone-admin: [unknown]
         genestack.io/secret-keystone-database: [unknown]
       labels:
@@ -1020,7 +1021,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-4e14a516fe5d
+                  name: keystone-job-config
         - name: credential-keys
           secret:
             defaultMode: 288
@@ -1037,7 +1038,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-89867cf1fbc5
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-05467b375f79
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1049,7 +1050,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-credential-setup-89867cf1fbc5
+  name: keystone-credential-setup-05467b375f79
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1141,7 +1142,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-4e14a516fe5d
+                  name: keystone-job-config
         - name: programs
           projected:
             sources:
@@ -1150,7 +1151,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-contract-18a09a1792fe
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-contract-ee63ec52962a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1162,7 +1163,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-db-contract-18a09a1792fe
+  name: keystone-db-contract-ee63ec52962a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1306,11 +1307,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-4e14a516fe5d
+                  name: keystone-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-sync-7177b21ec9f5
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-sync-c4c110b7c771
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1322,7 +1323,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-db-sync-7177b21ec9f5
+  name: keystone-db-sync-c4c110b7c771
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1466,11 +1467,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-4e14a516fe5d
+                  name: keystone-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-b404234d17b8
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-4c16abbe3e41
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1482,7 +1483,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-b404234d17b8
+  name: keystone-deregister-4c16abbe3e41
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1659,7 +1660,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-4e14a516fe5d
+                  name: keystone-job-config
         - name: programs
           projected:
             sources:
@@ -1668,7 +1669,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-fernet-setup-8b5e1ca0292c
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-fernet-setup-da9838c3cbc4
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1680,7 +1681,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-fernet-setup-8b5e1ca0292c
+  name: keystone-fernet-setup-da9838c3cbc4
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1772,7 +1773,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-4e14a516fe5d
+                  name: keystone-job-config
         - name: programs
           projected:
             sources:
@@ -2427,6 +2428,56 @@ metadata:
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
   name: keystone-fernet-setup-programs-56357d3494f0
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-job-config
+apiVersion: v1
+data:
+  keystone.conf: |
+    [DEFAULT]
+    use_stderr = true
+    default_log_levels = sqlalchemy=WARN,stevedore=WARN,urllib3.connectionpool=WARN,dogpile.core.dogpile=INFO,keystone.common.fernet_utils=ERROR
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 4
+
+    [cache]
+    enabled = true
+    backend = oslo_cache.memcache_pool
+    memcache_servers = cache-0.cache.openstack.svc:11211
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [identity]
+    max_password_length = 72
+    password_hash_rounds = 10
+
+    [token]
+    provider = fernet
+
+    [fernet_tokens]
+    key_repository = /etc/keystone-keys/fernet
+    max_active_keys = 7
+
+    [fernet_receipts]
+    key_repository = /etc/keystone-keys/fernet
+    max_active_keys = 7
+
+    [credential]
+    key_repository = /etc/keystone-keys/credential
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: keystone
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: keystone
+    app.kubernetes.io/part-of: genestack
+  name: keystone-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:Service keystone-chart/Service/openstack/keystone-api

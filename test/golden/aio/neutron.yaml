@@ -736,7 +736,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-db-sync-9d913057892b
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-db-sync-08dce803475b
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -748,7 +748,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-db-sync-9d913057892b
+  name: neutron-db-sync-08dce803475b
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -949,11 +949,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-conf-8ec7f1f4020d
-              - configMap:
-                  name: neutron-ml2-conf-ini-abcfecb09669
-              - configMap:
-                  name: neutron-ovn-metadata-agent-ini-1eac7d869711
+                  name: neutron-job-config
         - emptyDir: {}
           name: state
 ---
@@ -1396,6 +1392,138 @@ metadata:
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
   name: neutron-conf-8ec7f1f4020d
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-job-config
+apiVersion: v1
+data:
+  ml2_conf.ini: |
+    [ml2]
+    mechanism_drivers = ovn
+    type_drivers = geneve,vlan,flat
+    tenant_network_types = geneve
+    extension_drivers = port_security,qos,dns_domain_ports
+    overlay_ip_version = 4
+
+    [ml2_type_geneve]
+    vni_ranges = 1:65536
+    max_header_size = 38
+
+    [ml2_type_flat]
+    flat_networks = physnet1
+
+    [ml2_type_vlan]
+    network_vlan_ranges =
+
+    [ovn]
+    ovn_nb_private_key = /etc/ovn-tls/identity.pem
+    ovn_nb_certificate = /etc/ovn-tls/identity.pem
+    ovn_sb_private_key = /etc/ovn-tls/identity.pem
+    ovn_sb_certificate = /etc/ovn-tls/identity.pem
+    ovn_nb_ca_cert = /etc/ovn-tls/identity.pem
+    ovn_sb_ca_cert = /etc/ovn-tls/identity.pem
+    ovn_metadata_enabled = true
+    mac_binding_age_threshold = 300
+    enable_distributed_floating_ip = true
+    dns_servers = 9.9.9.9,1.1.1.1
+    ovn_emit_need_to_frag = true
+  neutron.conf: |
+    [DEFAULT]
+    use_stderr = true
+    core_plugin = ml2
+    service_plugins = ovn-router,qos,trunk,segments,port_forwarding,log
+    bind_host = 0.0.0.0
+    bind_port = 9696
+    api_paste_config = /var/lib/openstack/etc/neutron/api-paste.ini
+    api_workers = 1
+    wsgi_keep_alive = false
+    wsgi_default_pool_size = 2
+    rpc_workers = 0
+    rpc_state_report_workers = 0
+    dhcp_agent_notification = false
+    dns_domain = openstack.internal.
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 2
+    max_overflow = 4
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = neutron
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = noop
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = neutron
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.genestack.test/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = network
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [nova]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = neutron
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    endpoint_type = internal
+
+    [placement]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = neutron
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    endpoint_type = internal
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+  neutron_ovn_metadata_agent.ini: |
+    [DEFAULT]
+    use_stderr = true
+    nova_metadata_host = nova-metadata.openstack.svc
+    nova_metadata_port = 8775
+
+    [ovs]
+    ovsdb_connection = unix:/run/openvswitch/db.sock
+
+    [oslo_concurrency]
+    lock_path = /tmp
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-metadata-agent-programs-9ca1909ca9e4

@@ -38,6 +38,7 @@ spec:
             - /programs/nova-compute.sh
             - /var/lib/openstack/bin/nova-compute
             - --config-file=/etc/nova/nova.conf
+            - --config-file=/etc/nova/nova-compute.conf
           env:
             - name: QUEUE_PASSWORD
               valueFrom:
@@ -441,7 +442,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fd82cf2ed41b
+                  name: nova-conf-b25b2c655bea
+              - configMap:
+                  name: nova-compute-conf-6a70ba9ad6dc
         - hostPath:
             path: /dev
             type: DirectoryOrCreate
@@ -935,7 +938,7 @@ spec:
             - name: OS_DEFAULT__HOST
               value: nova-api
             - name: OS_NOVA_CONFIG_FILES
-              value: /var/lib/openstack/etc/nova/api-paste.ini;/etc/nova/nova.conf
+              value: /var/lib/openstack/etc/nova/api-paste.ini;/etc/nova/nova.conf;/etc/nova/nova-api.conf
             - name: OS_OSLO_MESSAGING_RABBIT__HEARTBEAT_IN_PTHREAD
               value: "true"
           image: genestack.local/openstack:2024.1
@@ -1092,7 +1095,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fd82cf2ed41b
+                  name: nova-conf-b25b2c655bea
+              - configMap:
+                  name: nova-api-conf-e3b0c44298fc
         - name: programs
           projected:
             sources:
@@ -1217,7 +1222,7 @@ spec:
             - name: OS_DEFAULT__HOST
               value: nova-metadata
             - name: OS_NOVA_CONFIG_FILES
-              value: /var/lib/openstack/etc/nova/api-paste.ini;/etc/nova/nova.conf
+              value: /var/lib/openstack/etc/nova/api-paste.ini;/etc/nova/nova.conf;/etc/nova/nova-api.conf
             - name: OS_OSLO_MESSAGING_RABBIT__HEARTBEAT_IN_PTHREAD
               value: "true"
             - name: OS_NEUTRON__METADATA_PROXY_SHARED_SECRET
@@ -1379,7 +1384,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fd82cf2ed41b
+                  name: nova-conf-b25b2c655bea
+              - configMap:
+                  name: nova-api-conf-e3b0c44298fc
         - name: programs
           projected:
             sources:
@@ -1581,7 +1588,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fd82cf2ed41b
+                  name: nova-conf-b25b2c655bea
         - emptyDir: {}
           name: state
 ---
@@ -1905,7 +1912,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fd82cf2ed41b
+                  name: nova-conf-b25b2c655bea
         - name: programs
           projected:
             sources:
@@ -2240,7 +2247,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fd82cf2ed41b
+                  name: nova-conf-b25b2c655bea
               - configMap:
                   name: nova-scheduler-conf-5fd39041693f
         - name: programs
@@ -2623,7 +2630,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-fd82cf2ed41b
+                      name: nova-conf-b25b2c655bea
             - emptyDir: {}
               name: state
   schedule: 17 3 * * *
@@ -2867,7 +2874,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-fd82cf2ed41b
+                      name: nova-conf-b25b2c655bea
             - name: programs
               projected:
                 sources:
@@ -2880,7 +2887,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-285bcfcaff0d
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-328eb7b84e4b
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2892,7 +2899,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-db-sync-285bcfcaff0d
+  name: nova-api-db-sync-328eb7b84e4b
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3126,11 +3133,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fd82cf2ed41b
+                  name: nova-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-bde065be8da0
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-6a3a1f9728d2
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3142,7 +3149,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-cells-bde065be8da0
+  name: nova-cells-6a3a1f9728d2
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3382,7 +3389,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fd82cf2ed41b
+                  name: nova-job-config
         - name: programs
           projected:
             sources:
@@ -3391,7 +3398,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-bdb5074d273e
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-9a24f7462e0e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3403,7 +3410,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-db-sync-bdb5074d273e
+  name: nova-db-sync-9a24f7462e0e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3637,11 +3644,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fd82cf2ed41b
+                  name: nova-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-6137e25ff3f6
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-2d701485f287
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3653,7 +3660,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-discover-hosts-6137e25ff3f6
+  name: nova-discover-hosts-2d701485f287
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3666,6 +3673,7 @@ spec:
   template:
     metadata:
       annotations:
+        genestack.io/options: 42ceffe50552
         genestack.io/secret-nova-database: [unknown]
         genestack.io/secret-nova-keystone: [unknown]
         genestack.io/secret-nova-queue: [unknown]
@@ -3888,11 +3896,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fd82cf2ed41b
+                  name: nova-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-4ec95e41ac14
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-e79c82f506d2
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3904,7 +3912,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-flavors-4ec95e41ac14
+  name: nova-flavors-e79c82f506d2
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4147,7 +4155,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fd82cf2ed41b
+                  name: nova-job-config
         - name: programs
           projected:
             sources:
@@ -4156,7 +4164,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-18a9229b7113
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-2e6060158c5f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4168,7 +4176,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-online-migrations-18a9229b7113
+  name: nova-online-migrations-2e6060158c5f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4402,7 +4410,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fd82cf2ed41b
+                  name: nova-job-config
         - emptyDir: {}
           name: state
 ---
@@ -4569,6 +4577,22 @@ spec:
             sources:
               - configMap:
                   name: nova-register-programs-0cf2c419b779
+---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-e3b0c44298fc
+apiVersion: v1
+data:
+  nova-api.conf: ""
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-api-conf-e3b0c44298fc
+  namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-4d22c3f427f8
 apiVersion: v1
@@ -4784,6 +4808,32 @@ metadata:
   name: nova-cells-py-3bd87469865a
   namespace: openstack
 ---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-conf-6a70ba9ad6dc
+apiVersion: v1
+data:
+  nova-compute.conf: |
+    [DEFAULT]
+    reserved_host_memory_mb = 7168
+    resume_guests_state_on_host_boot = true
+
+    [libvirt]
+    tb_cache_size = 32
+    connection_uri = qemu+unix:///system?socket=/run/libvirt/libvirt-sock
+
+    [os_vif_ovs]
+    ovsdb_connection = unix:/run/openvswitch/db.sock
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-compute-conf-6a70ba9ad6dc
+  namespace: openstack
+---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-b8817ce8dd12
 apiVersion: v1
 data:
@@ -4896,17 +4946,15 @@ metadata:
   name: nova-compute-programs-b8817ce8dd12
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-fd82cf2ed41b
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-b25b2c655bea
 apiVersion: v1
 data:
   nova.conf: |
     [DEFAULT]
     use_stderr = true
     compute_driver = libvirt.LibvirtDriver
-    reserved_host_memory_mb = 7168
     allow_resize_to_same_host = true
     state_path = /var/lib/nova
-    resume_guests_state_on_host_boot = true
 
     [api_database]
     connection_recycle_time = 60
@@ -5009,13 +5057,6 @@ data:
     [oslo_middleware]
     enable_proxy_headers_parsing = true
 
-    [libvirt]
-    tb_cache_size = 32
-    connection_uri = qemu+unix:///system?socket=/run/libvirt/libvirt-sock
-
-    [os_vif_ovs]
-    ovsdb_connection = unix:/run/openvswitch/db.sock
-
     [conductor]
     workers = 1
 
@@ -5054,7 +5095,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-conf-fd82cf2ed41b
+  name: nova-conf-b25b2c655bea
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-connected-py-3b29902a4fbc
@@ -5294,6 +5335,157 @@ metadata:
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
   name: nova-iscsiadm-ee9c045f4a96
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-job-config
+apiVersion: v1
+data:
+  nova.conf: |
+    [DEFAULT]
+    use_stderr = true
+    compute_driver = libvirt.LibvirtDriver
+    allow_resize_to_same_host = true
+    state_path = /var/lib/nova
+
+    [api_database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = nova
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = noop
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [cache]
+    enabled = true
+    backend = oslo_cache.memcache_pool
+    memcache_servers = cache-0.cache.openstack.svc:11211
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = nova
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.genestack.test/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = compute
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [service_user]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = nova
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    send_service_user_token = true
+
+    [placement]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = nova
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+
+    [neutron]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = nova
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+    service_metadata_proxy = true
+
+    [cinder]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = nova
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    catalog_info = volumev3::internalURL
+    os_region_name = RegionOne
+
+    [barbican_service_user]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = nova
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [conductor]
+    workers = 1
+
+    [upgrade_levels]
+    compute = auto
+
+    [vnc]
+    enabled = true
+    novncproxy_base_url = https://novnc.genestack.test/vnc_lite.html
+    novncproxy_port = 6080
+    server_listen = $my_ip
+    server_proxyclient_address = $my_ip
+
+    [glance]
+    region_name = RegionOne
+    valid_interfaces = internal
+
+    [keystone]
+    region_name = RegionOne
+    valid_interfaces = internal
+
+    [key_manager]
+    backend = barbican
+
+    [barbican]
+    barbican_endpoint_type = internal
+    barbican_region_name = RegionOne
+    auth_endpoint = http://keystone-api.openstack.svc:5000/v3
+    send_service_user_token = true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-651e7f0ba299

@@ -278,7 +278,7 @@ spec:
     kind: Deployment
     name: placement-api
 ---
-# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-db-sync-cddd3bcae7d3
+# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-db-sync-cb621f37e68b
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -290,7 +290,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-db-sync-cddd3bcae7d3
+  name: placement-db-sync-cb621f37e68b
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -455,7 +455,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: placement-conf-c9505262fb96
+                  name: placement-job-config
         - emptyDir: {}
           name: state
 ---
@@ -819,6 +819,52 @@ metadata:
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
   name: placement-conf-c9505262fb96
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-job-config
+apiVersion: v1
+data:
+  placement.conf: |
+    [DEFAULT]
+    use_stderr = true
+
+    [placement_database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = placement
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.genestack.test/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = placement
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [placement]
+    randomize_allocation_candidates = true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: placement
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: placement
+    app.kubernetes.io/part-of: genestack
+  name: placement-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-register-programs-1f85c2a0acb2

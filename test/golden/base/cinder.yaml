@@ -1066,7 +1066,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-97d4c88d6d41
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-fe767f36690b
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1078,7 +1078,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-db-sync-97d4c88d6d41
+  name: cinder-db-sync-fe767f36690b
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1288,11 +1288,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-d54d002e6345
+                  name: cinder-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-149b5b3ad7d3
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-96c183e08115
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1304,7 +1304,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-online-migrations-149b5b3ad7d3
+  name: cinder-online-migrations-96c183e08115
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1514,7 +1514,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-d54d002e6345
+                  name: cinder-job-config
         - emptyDir: {}
           name: state
 ---
@@ -1682,7 +1682,7 @@ spec:
               - configMap:
                   name: cinder-register-programs-918d00a06ba9
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-50131d5518bd
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-22f00b161f83
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1694,7 +1694,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-volume-types-50131d5518bd
+  name: cinder-volume-types-22f00b161f83
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1909,7 +1909,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-d54d002e6345
+                  name: cinder-job-config
         - name: programs
           projected:
             sources:
@@ -2258,6 +2258,106 @@ metadata:
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
   name: cinder-connected-py-3b29902a4fbc
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-job-config
+apiVersion: v1
+data:
+  cinder.conf: |
+    [DEFAULT]
+    use_stderr = true
+    glance_catalog_info = image:glance:internalURL
+    state_path = /var/lib/cinder
+    api_paste_config = /var/lib/openstack/etc/cinder/api-paste.ini
+    resource_query_filters_file = /var/lib/openstack/etc/cinder/resource_filters.json
+    rootwrap_config = /var/lib/openstack/etc/cinder/rootwrap.conf
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = cinder
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = noop
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = cinder
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = volumev3
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [nova]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = cinder
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    interface = internal
+    region_name = RegionOne
+
+    [service_user]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = cinder
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    send_service_user_token = true
+
+    [barbican_service_user]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = cinder
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [key_manager]
+    backend = barbican
+
+    [barbican]
+    barbican_endpoint_type = internal
+    barbican_region_name = RegionOne
+    auth_endpoint = http://keystone-api.openstack.svc:5000/v3
+    send_service_user_token = true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-918d00a06ba9

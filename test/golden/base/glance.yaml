@@ -496,7 +496,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-contract-270a3bd9e3e2
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-contract-920fffcbfd84
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -508,7 +508,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-db-contract-270a3bd9e3e2
+  name: glance-db-contract-920fffcbfd84
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -697,11 +697,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-conf-7385c378a054
+                  name: glance-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-sync-205edb8607f2
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-sync-414030573e4f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -713,7 +713,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-db-sync-205edb8607f2
+  name: glance-db-sync-414030573e4f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -908,7 +908,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-conf-7385c378a054
+                  name: glance-job-config
         - name: programs
           projected:
             sources:
@@ -917,7 +917,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-metadefs-d2eb534cdce1
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-metadefs-1d1cfa5b75c3
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -929,7 +929,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-metadefs-d2eb534cdce1
+  name: glance-metadefs-1d1cfa5b75c3
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1129,7 +1129,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-conf-7385c378a054
+                  name: glance-job-config
         - name: programs
           projected:
             sources:
@@ -1549,6 +1549,108 @@ metadata:
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
   name: glance-db-sh-c823e362af28
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-job-config
+apiVersion: v1
+data:
+  glance-api.conf: |
+    [DEFAULT]
+    use_stderr = true
+    bind_host = 0.0.0.0
+    bind_port = 9292
+    workers = 2
+    http_keepalive = false
+    public_endpoint = https://image.cloud.example.org
+    limit_param_default = 1000
+    enabled_backends = file:file
+    enabled_import_methods = [glance-direct,web-download,copy-image]
+    node_staging_uri = file:///var/lib/glance/staging
+    show_image_direct_url = false
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 2
+    max_overflow = 4
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = glance
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = noop
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = glance
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = image
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [barbican_service_user]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = glance
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [glance_store]
+    default_backend = file
+
+    [file]
+    filesystem_store_datadir = /var/lib/glance/images
+
+    [os_glance_tasks_store]
+    filesystem_store_datadir = /var/lib/glance/tasks
+
+    [os_glance_staging_store]
+    filesystem_store_datadir = /var/lib/glance/staging
+
+    [paste_deploy]
+    flavor = keystone
+    config_file = /var/lib/openstack/etc/glance/glance-api-paste.ini
+
+    [key_manager]
+    backend = barbican
+
+    [barbican]
+    barbican_endpoint_type = internal
+    barbican_region_name = RegionOne
+    auth_endpoint = http://keystone-api.openstack.svc:5000/v3
+    send_service_user_token = true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: glance
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: glance
+    app.kubernetes.io/part-of: genestack
+  name: glance-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-8b368029b1f0

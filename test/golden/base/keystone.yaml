@@ -819,7 +819,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-bootstrap-eb5301d8472c
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-bootstrap-a0c4bebeb006
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -831,7 +831,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-bootstrap-eb5301d8472c
+  name: keystone-bootstrap-a0c4bebeb006
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -844,6 +844,7 @@ spec:
   template:
     metadata:
       annotations:
+        genestack.io/options: e3b0c44298fc
         genestack.io/secret-keystone-admin: [unknown]
         genestack.io/secret-keystone-database: [unknown]
       labels:
@@ -1020,7 +1021,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-bd883f5925df
+                  name: keystone-job-config
         - name: credential-keys
           secret:
             defaultMode: 288
@@ -1037,7 +1038,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-dbbf5d3f3689
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-5185976ee7fe
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1049,7 +1050,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-credential-setup-dbbf5d3f3689
+  name: keystone-credential-setup-5185976ee7fe
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1141,7 +1142,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-bd883f5925df
+                  name: keystone-job-config
         - name: programs
           projected:
             sources:
@@ -1150,7 +1151,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-contract-37517e9f4472
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-contract-8fefc1b81e9f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1162,7 +1163,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-db-contract-37517e9f4472
+  name: keystone-db-contract-8fefc1b81e9f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1306,11 +1307,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-bd883f5925df
+                  name: keystone-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-sync-8b3a74e0687c
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-sync-fc89f9adc605
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1322,7 +1323,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-db-sync-8b3a74e0687c
+  name: keystone-db-sync-fc89f9adc605
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1466,11 +1467,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-bd883f5925df
+                  name: keystone-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-c6738009b13e
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-78667b9fb6de
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1482,7 +1483,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-c6738009b13e
+  name: keystone-deregister-78667b9fb6de
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1659,7 +1660,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-bd883f5925df
+                  name: keystone-job-config
         - name: programs
           projected:
             sources:
@@ -1668,7 +1669,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-fernet-setup-195f0f694606
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-fernet-setup-a7f4094782ab
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1680,7 +1681,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-fernet-setup-195f0f694606
+  name: keystone-fernet-setup-a7f4094782ab
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1772,7 +1773,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-bd883f5925df
+                  name: keystone-job-config
         - name: programs
           projected:
             sources:
@@ -2427,6 +2428,56 @@ metadata:
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
   name: keystone-fernet-setup-programs-56357d3494f0
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-job-config
+apiVersion: v1
+data:
+  keystone.conf: |
+    [DEFAULT]
+    use_stderr = true
+    default_log_levels = sqlalchemy=WARN,stevedore=WARN,urllib3.connectionpool=WARN,dogpile.core.dogpile=INFO,keystone.common.fernet_utils=ERROR
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 4
+
+    [cache]
+    enabled = true
+    backend = oslo_cache.memcache_pool
+    memcache_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [identity]
+    max_password_length = 72
+    password_hash_rounds = 10
+
+    [token]
+    provider = fernet
+
+    [fernet_tokens]
+    key_repository = /etc/keystone-keys/fernet
+    max_active_keys = 7
+
+    [fernet_receipts]
+    key_repository = /etc/keystone-keys/fernet
+    max_active_keys = 7
+
+    [credential]
+    key_repository = /etc/keystone-keys/credential
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: keystone
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: keystone
+    app.kubernetes.io/part-of: genestack
+  name: keystone-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:Service keystone-chart/Service/openstack/keystone-api

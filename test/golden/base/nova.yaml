@@ -38,6 +38,7 @@ spec:
             - /programs/nova-compute.sh
             - /var/lib/openstack/bin/nova-compute
             - --config-file=/etc/nova/nova.conf
+            - --config-file=/etc/nova/nova-compute.conf
           env:
             - name: QUEUE_PASSWORD
               valueFrom:
@@ -487,7 +488,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fc40f7eee88c
+                  name: nova-conf-93d5c00c3d13
+              - configMap:
+                  name: nova-compute-conf-27c1cfe6afb2
         - hostPath:
             path: /dev
             type: DirectoryOrCreate
@@ -1009,7 +1012,7 @@ spec:
             - name: OS_DEFAULT__HOST
               value: nova-api
             - name: OS_NOVA_CONFIG_FILES
-              value: /var/lib/openstack/etc/nova/api-paste.ini;/etc/nova/nova.conf
+              value: /var/lib/openstack/etc/nova/api-paste.ini;/etc/nova/nova.conf;/etc/nova/nova-api.conf
             - name: OS_OSLO_MESSAGING_RABBIT__HEARTBEAT_IN_PTHREAD
               value: "true"
           image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
@@ -1166,7 +1169,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fc40f7eee88c
+                  name: nova-conf-93d5c00c3d13
+              - configMap:
+                  name: nova-api-conf-e3b0c44298fc
         - name: programs
           projected:
             sources:
@@ -1291,7 +1296,7 @@ spec:
             - name: OS_DEFAULT__HOST
               value: nova-metadata
             - name: OS_NOVA_CONFIG_FILES
-              value: /var/lib/openstack/etc/nova/api-paste.ini;/etc/nova/nova.conf
+              value: /var/lib/openstack/etc/nova/api-paste.ini;/etc/nova/nova.conf;/etc/nova/nova-api.conf
             - name: OS_OSLO_MESSAGING_RABBIT__HEARTBEAT_IN_PTHREAD
               value: "true"
             - name: OS_NEUTRON__METADATA_PROXY_SHARED_SECRET
@@ -1453,7 +1458,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fc40f7eee88c
+                  name: nova-conf-93d5c00c3d13
+              - configMap:
+                  name: nova-api-conf-e3b0c44298fc
         - name: programs
           projected:
             sources:
@@ -1655,7 +1662,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fc40f7eee88c
+                  name: nova-conf-93d5c00c3d13
         - emptyDir: {}
           name: state
 ---
@@ -1979,7 +1986,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fc40f7eee88c
+                  name: nova-conf-93d5c00c3d13
         - name: programs
           projected:
             sources:
@@ -2314,7 +2321,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fc40f7eee88c
+                  name: nova-conf-93d5c00c3d13
               - configMap:
                   name: nova-scheduler-conf-84fc0f6a9913
         - name: programs
@@ -2697,7 +2704,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-fc40f7eee88c
+                      name: nova-conf-93d5c00c3d13
             - emptyDir: {}
               name: state
   schedule: 17 3 * * *
@@ -2943,7 +2950,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-fc40f7eee88c
+                      name: nova-conf-93d5c00c3d13
             - name: programs
               projected:
                 sources:
@@ -2956,7 +2963,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-2af86547ba21
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-609d93293c1c
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2968,7 +2975,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-db-sync-2af86547ba21
+  name: nova-api-db-sync-609d93293c1c
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3202,11 +3209,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fc40f7eee88c
+                  name: nova-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-b59e41683e63
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-ebf770e7e76f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3218,7 +3225,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-cells-b59e41683e63
+  name: nova-cells-ebf770e7e76f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3458,7 +3465,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fc40f7eee88c
+                  name: nova-job-config
         - name: programs
           projected:
             sources:
@@ -3467,7 +3474,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-712b27c3599b
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-da8238c19165
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3479,7 +3486,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-db-sync-712b27c3599b
+  name: nova-db-sync-da8238c19165
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3713,11 +3720,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fc40f7eee88c
+                  name: nova-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-e29bdebff03f
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-08c74be63436
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3729,7 +3736,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-discover-hosts-e29bdebff03f
+  name: nova-discover-hosts-08c74be63436
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3742,6 +3749,7 @@ spec:
   template:
     metadata:
       annotations:
+        genestack.io/options: 42ceffe50552
         genestack.io/secret-nova-database: [unknown]
         genestack.io/secret-nova-keystone: [unknown]
         genestack.io/secret-nova-queue: [unknown]
@@ -3964,11 +3972,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fc40f7eee88c
+                  name: nova-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-4169daec99a2
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-d2dee74ad516
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3980,7 +3988,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-flavors-4169daec99a2
+  name: nova-flavors-d2dee74ad516
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4223,7 +4231,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fc40f7eee88c
+                  name: nova-job-config
         - name: programs
           projected:
             sources:
@@ -4232,7 +4240,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-node-certificates-4d14151da422
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-node-certificates-7565cdafbedc
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4244,7 +4252,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-node-certificates-4d14151da422
+  name: nova-node-certificates-7565cdafbedc
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4329,7 +4337,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fc40f7eee88c
+                  name: nova-job-config
         - name: programs
           projected:
             sources:
@@ -4338,7 +4346,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-5141969cf8f8
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-c9ccf0e01cd1
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4350,7 +4358,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-online-migrations-5141969cf8f8
+  name: nova-online-migrations-c9ccf0e01cd1
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4584,7 +4592,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-fc40f7eee88c
+                  name: nova-job-config
         - emptyDir: {}
           name: state
 ---
@@ -4751,6 +4759,22 @@ spec:
             sources:
               - configMap:
                   name: nova-register-programs-4cf5527ff2ad
+---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-e3b0c44298fc
+apiVersion: v1
+data:
+  nova-api.conf: ""
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-api-conf-e3b0c44298fc
+  namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-4d22c3f427f8
 apiVersion: v1
@@ -4964,6 +4988,35 @@ metadata:
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
   name: nova-cells-py-3bd87469865a
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-conf-27c1cfe6afb2
+apiVersion: v1
+data:
+  nova-compute.conf: |
+    [DEFAULT]
+    reserved_host_memory_mb = 4096
+    resume_guests_state_on_host_boot = true
+
+    [libvirt]
+    virt_type = kvm
+    connection_uri = qemu+unix:///system?socket=/run/libvirt/libvirt-sock
+    live_migration_scheme = tls
+    live_migration_with_native_tls = true
+    live_migration_permit_auto_converge = true
+
+    [os_vif_ovs]
+    ovsdb_connection = unix:/run/openvswitch/db.sock
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-compute-conf-27c1cfe6afb2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-fa168adcf8b5
@@ -5256,16 +5309,14 @@ metadata:
   name: nova-compute-programs-fa168adcf8b5
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-fc40f7eee88c
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-93d5c00c3d13
 apiVersion: v1
 data:
   nova.conf: |
     [DEFAULT]
     use_stderr = true
     compute_driver = libvirt.LibvirtDriver
-    reserved_host_memory_mb = 4096
     state_path = /var/lib/nova
-    resume_guests_state_on_host_boot = true
 
     [api_database]
     connection_recycle_time = 60
@@ -5368,16 +5419,6 @@ data:
     [oslo_middleware]
     enable_proxy_headers_parsing = true
 
-    [libvirt]
-    virt_type = kvm
-    connection_uri = qemu+unix:///system?socket=/run/libvirt/libvirt-sock
-    live_migration_scheme = tls
-    live_migration_with_native_tls = true
-    live_migration_permit_auto_converge = true
-
-    [os_vif_ovs]
-    ovsdb_connection = unix:/run/openvswitch/db.sock
-
     [conductor]
     workers = 2
 
@@ -5416,7 +5457,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-conf-fc40f7eee88c
+  name: nova-conf-93d5c00c3d13
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-connected-py-3b29902a4fbc
@@ -5656,6 +5697,156 @@ metadata:
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
   name: nova-iscsiadm-ee9c045f4a96
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-job-config
+apiVersion: v1
+data:
+  nova.conf: |
+    [DEFAULT]
+    use_stderr = true
+    compute_driver = libvirt.LibvirtDriver
+    state_path = /var/lib/nova
+
+    [api_database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = nova
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = noop
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [cache]
+    enabled = true
+    backend = oslo_cache.memcache_pool
+    memcache_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = nova
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = compute
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [service_user]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = nova
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    send_service_user_token = true
+
+    [placement]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = nova
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+
+    [neutron]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = nova
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+    service_metadata_proxy = true
+
+    [cinder]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = nova
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    catalog_info = volumev3::internalURL
+    os_region_name = RegionOne
+
+    [barbican_service_user]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = nova
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [conductor]
+    workers = 2
+
+    [upgrade_levels]
+    compute = auto
+
+    [vnc]
+    enabled = true
+    novncproxy_base_url = https://novnc.cloud.example.org/vnc_lite.html
+    novncproxy_port = 6080
+    server_listen = $my_ip
+    server_proxyclient_address = $my_ip
+
+    [glance]
+    region_name = RegionOne
+    valid_interfaces = internal
+
+    [keystone]
+    region_name = RegionOne
+    valid_interfaces = internal
+
+    [key_manager]
+    backend = barbican
+
+    [barbican]
+    barbican_endpoint_type = internal
+    barbican_region_name = RegionOne
+    auth_endpoint = http://keystone-api.openstack.svc:5000/v3
+    send_service_user_token = true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-feae563cac23

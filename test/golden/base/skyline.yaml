@@ -537,7 +537,7 @@ spec:
     kind: Deployment
     name: skyline-console
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-a41c784f05a8
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-0d5772d10d3e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -549,7 +549,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-db-sync-a41c784f05a8
+  name: skyline-db-sync-0d5772d10d3e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -732,7 +732,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-yaml-698fb678fa63
+                  name: skyline-job-config
         - name: programs
           projected:
             sources:
@@ -1048,6 +1048,47 @@ metadata:
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
   name: skyline-api-programs-729370d285b4
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-job-config
+apiVersion: v1
+data:
+  skyline.yaml: |
+    default:
+      log_dir: /dev
+      log_file: stdout
+      ssl_enabled: true
+    openstack:
+      keystone_url: http://keystone-api.openstack.svc:5000/v3/
+      interface_type: internal
+      default_region: RegionOne
+      sso_region: RegionOne
+      system_user_name: skyline
+      system_user_domain: service
+      system_project: service
+      system_project_domain: service
+      service_mapping:
+        identity: keystone
+        image: glance
+        placement: placement
+        key-manager: barbican
+        volumev3: cinder
+        block-storage: cinder
+        network: neutron
+        compute: nova
+        orchestration: heat
+      base_domains:
+        - service
+        - heat
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: skyline
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: skyline
+    app.kubernetes.io/part-of: genestack
+  name: skyline-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-nginx-conf-2b41c422ceba

@@ -486,7 +486,7 @@ spec:
     kind: Deployment
     name: blazar-api
 ---
-# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-db-sync-aac73ff1606f
+# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-db-sync-f8efe1d702a5
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -498,7 +498,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-db-sync-aac73ff1606f
+  name: blazar-db-sync-f8efe1d702a5
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -683,11 +683,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-conf-b3cbf62b59d9
+                  name: blazar-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-pool-476c89c73726
+# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-pool-9d22ce6f6638
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -699,7 +699,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-pool-476c89c73726
+  name: blazar-pool-9d22ce6f6638
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -946,7 +946,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-conf-b3cbf62b59d9
+                  name: blazar-job-config
         - name: programs
           projected:
             sources:
@@ -1374,6 +1374,77 @@ metadata:
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
   name: blazar-conf-b3cbf62b59d9
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-job-config
+apiVersion: v1
+data:
+  blazar.conf: |
+    [DEFAULT]
+    use_stderr = true
+    os_auth_protocol = http
+    os_auth_host = keystone-api.openstack.svc
+    os_auth_port = 5000
+    os_admin_username = blazar
+    os_admin_user_domain_name = service
+    os_admin_project_name = service
+    os_admin_project_domain_name = service
+    os_region_name = RegionOne
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = blazar
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = messagingv2
+    retry = 2
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = blazar
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = reservation
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [manager]
+    plugins = physical.host.plugin,virtual.instance.plugin,virtual.floatingip.plugin
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-manager-programs-45ebf74451c5

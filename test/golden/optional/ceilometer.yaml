@@ -744,7 +744,7 @@ spec:
               - configMap:
                   name: ceilometer-register-programs-a99fb7519ff8
 ---
-# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-resources-abad28d54527
+# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-resources-3a9599d33399
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -756,7 +756,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-resources-abad28d54527
+  name: ceilometer-resources-3a9599d33399
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -997,7 +997,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-conf-227c4d1ff17f
+                  name: ceilometer-job-config
               - configMap:
                   name: ceilometer-polling-yaml-592d3de2a2ec
               - configMap:
@@ -1178,6 +1178,54 @@ metadata:
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
   name: ceilometer-event-pipeline-yaml-2ce0a76128d6
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-job-config
+apiVersion: v1
+data:
+  ceilometer.conf: |
+    [DEFAULT]
+    use_stderr = true
+    libvirt_uri = qemu+unix:///system?socket=/run/libvirt/libvirt-sock-ro
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = ceilometer
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = messagingv2
+    retry = 2
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [notification]
+    workers = 2
+
+    [service_credentials]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = ceilometer
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    interface = internal
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: ceilometer
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: ceilometer
+    app.kubernetes.io/part-of: genestack
+  name: ceilometer-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-notification-programs-003376c01c27

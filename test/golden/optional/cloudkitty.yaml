@@ -501,7 +501,7 @@ spec:
     kind: Deployment
     name: cloudkitty-api
 ---
-# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-db-sync-4580ee7ba844
+# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-db-sync-2689f849adcf
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -513,7 +513,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-db-sync-4580ee7ba844
+  name: cloudkitty-db-sync-2689f849adcf
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -716,7 +716,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-conf-7ef6c15bf14d
+                  name: cloudkitty-job-config
               - configMap:
                   name: cloudkitty-api-paste-ini-1e97e49f9991
               - configMap:
@@ -888,7 +888,7 @@ spec:
               - configMap:
                   name: cloudkitty-register-programs-3b6dac1eb88e
 ---
-# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-storage-init-691e3bbbe46d
+# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-storage-init-801f9c278cb1
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -900,7 +900,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-storage-init-691e3bbbe46d
+  name: cloudkitty-storage-init-801f9c278cb1
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -913,6 +913,7 @@ spec:
   template:
     metadata:
       annotations:
+        genestack.io/options: 5c8c1a9e5e6e
         genestack.io/secret-cloudkitty-database: [unknown]
         genestack.io/secret-cloudkitty-keystone: [unknown]
         genestack.io/secret-cloudkitty-queue: [unknown]
@@ -1102,7 +1103,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-conf-7ef6c15bf14d
+                  name: cloudkitty-job-config
               - configMap:
                   name: cloudkitty-api-paste-ini-1e97e49f9991
               - configMap:
@@ -1388,6 +1389,99 @@ metadata:
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
   name: cloudkitty-conf-7ef6c15bf14d
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-job-config
+apiVersion: v1
+data:
+  cloudkitty.conf: |
+    [DEFAULT]
+    use_stderr = true
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = cloudkitty
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = messagingv2
+    retry = 2
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = cloudkitty
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = rating
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [collector_gnocchi]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = cloudkitty
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+
+    [fetcher_gnocchi]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = cloudkitty
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [storage]
+    version = 1
+    backend = sqlalchemy
+
+    [collect]
+    collector = gnocchi
+    metrics_conf = /etc/cloudkitty/metrics.yml
+
+    [fetcher]
+    backend = gnocchi
+
+    [orchestrator]
+    max_workers = 2
+    max_workers_reprocessing = 1
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: cloudkitty
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cloudkitty
+    app.kubernetes.io/part-of: genestack
+  name: cloudkitty-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-metrics-yml-eeccd7d8e53e

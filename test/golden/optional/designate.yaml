@@ -1228,7 +1228,7 @@ spec:
     kind: Deployment
     name: designate-api
 ---
-# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-db-sync-9df99da1da4b
+# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-db-sync-f4eef0a6b885
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1240,7 +1240,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-db-sync-9df99da1da4b
+  name: designate-db-sync-f4eef0a6b885
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1430,7 +1430,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-f284a5ecc5db
+                  name: designate-job-config
               - configMap:
                   name: designate-pool-json-447d5407762c
         - name: programs
@@ -2029,6 +2029,88 @@ metadata:
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
   name: designate-database-py-f34288073fa1
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-job-config
+apiVersion: v1
+data:
+  designate.conf: |
+    [DEFAULT]
+    use_stderr = true
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = designate
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = messagingv2
+    retry = 2
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = designate
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = dns
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [network_api:neutron]
+    endpoint_type = internalURL
+
+    [service:api]
+    api_base_uri = https://dns.cloud.example.org
+
+    [service:central]
+    workers = 2
+
+    [service:worker]
+    workers = 2
+    threshold_percentage = 50
+    poll_delay = 1
+    poll_retry_interval = 5
+
+    [service:producer]
+    workers = 1
+
+    [service:mdns]
+    workers = 2
+    listen = 0.0.0.0:53
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-name-server-sh-2db2536d055e

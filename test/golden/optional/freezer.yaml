@@ -278,7 +278,7 @@ spec:
     kind: Deployment
     name: freezer-api
 ---
-# kubernetes:batch/v1:Job freezer-chart/Job/openstack/freezer-db-sync-df6e086f8663
+# kubernetes:batch/v1:Job freezer-chart/Job/openstack/freezer-db-sync-ab1ef3bb8e0d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -290,7 +290,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-db-sync-df6e086f8663
+  name: freezer-db-sync-ab1ef3bb8e0d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -460,7 +460,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-api-conf-722613035d14
+                  name: freezer-job-config
         - name: programs
           projected:
             sources:
@@ -866,6 +866,56 @@ metadata:
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
   name: freezer-database-py-b3423b4cb562
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-job-config
+apiVersion: v1
+data:
+  freezer-api.conf: |
+    [DEFAULT]
+    use_stderr = true
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = freezer
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = backup
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [storage]
+    backend = sqlalchemy
+    driver = sqlalchemy
+
+    [paste_deploy]
+    config_file = /var/lib/openstack/etc/freezer/freezer-paste.ini
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: freezer
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: freezer
+    app.kubernetes.io/part-of: genestack
+  name: freezer-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-register-programs-db26b48e2293

@@ -506,7 +506,7 @@ spec:
     kind: Deployment
     name: gnocchi-metricd
 ---
-# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-db-sync-4f953ef4a9bd
+# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-db-sync-a05304f30a27
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -518,7 +518,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-db-sync-4f953ef4a9bd
+  name: gnocchi-db-sync-a05304f30a27
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -531,6 +531,7 @@ spec:
   template:
     metadata:
       annotations:
+        genestack.io/options: e3b0c44298fc
         genestack.io/secret-gnocchi-database: [unknown]
         genestack.io/secret-gnocchi-keystone: [unknown]
       labels:
@@ -683,7 +684,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-conf-43644989296f
+                  name: gnocchi-job-config
         - emptyDir: {}
           name: state
 ---
@@ -851,7 +852,7 @@ spec:
               - configMap:
                   name: gnocchi-register-programs-4e3cea087e75
 ---
-# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-store-upgrade-2fd5e83e05a2
+# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-store-upgrade-5e3a7ab41030
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -863,7 +864,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-store-upgrade-2fd5e83e05a2
+  name: gnocchi-store-upgrade-5e3a7ab41030
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -876,6 +877,7 @@ spec:
   template:
     metadata:
       annotations:
+        genestack.io/options: cee1eb624ee7
         genestack.io/secret-gnocchi-database: [unknown]
         genestack.io/secret-gnocchi-keystone: [unknown]
       labels:
@@ -1032,7 +1034,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-conf-43644989296f
+                  name: gnocchi-job-config
         - name: measures
           persistentVolumeClaim:
             claimName: gnocchi-measures
@@ -1331,6 +1333,60 @@ metadata:
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
   name: gnocchi-connected-py-3b29902a4fbc
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-job-config
+apiVersion: v1
+data:
+  gnocchi.conf: |
+    [DEFAULT]
+    parallel_operations = 1
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = gnocchi
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = metric
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [api]
+    auth_mode = keystone
+    enable_proxy_headers_parsing = true
+
+    [metricd]
+    workers = 2
+
+    [storage]
+    driver = file
+    file_basepath = /var/lib/gnocchi
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: gnocchi
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: gnocchi
+    app.kubernetes.io/part-of: genestack
+  name: gnocchi-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-register-programs-4e3cea087e75

@@ -660,7 +660,7 @@ spec:
     kind: Deployment
     name: ironic-api
 ---
-# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-db-sync-31bc64b40193
+# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-db-sync-9c0b41ba1ec6
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -672,7 +672,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-db-sync-31bc64b40193
+  name: ironic-db-sync-9c0b41ba1ec6
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -905,11 +905,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-conf-fa409e74f2bf
+                  name: ironic-job-config
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-online-migrations-1043ccd98860
+# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-online-migrations-d7d24948c43d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -921,7 +921,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-online-migrations-1043ccd98860
+  name: ironic-online-migrations-d7d24948c43d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1154,7 +1154,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-conf-fa409e74f2bf
+                  name: ironic-job-config
         - emptyDir: {}
           name: state
 ---
@@ -1722,6 +1722,142 @@ metadata:
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
   name: ironic-connected-py-3b29902a4fbc
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-job-config
+apiVersion: v1
+data:
+  ironic.conf: |
+    [DEFAULT]
+    use_stderr = true
+    enabled_hardware_types = redfish,fake-hardware
+    enabled_boot_interfaces = redfish-virtual-media,fake
+    enabled_console_interfaces = no-console,fake
+    enabled_deploy_interfaces = direct,ramdisk,fake
+    enabled_inspect_interfaces = agent,redfish,no-inspect,fake
+    enabled_raid_interfaces = agent,redfish,no-raid,fake
+    enabled_vendor_interfaces = redfish,no-vendor,fake
+    default_network_interface = noop
+    isolinux_bin = /usr/lib/ISOLINUX/isolinux.bin
+    rbac_service_role_elevated_access = true
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = ironic
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = messagingv2
+    retry = 2
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = ironic
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = baremetal
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [service_catalog]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = ironic
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+    endpoint_override = https://baremetal.cloud.example.org
+
+    [glance]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = ironic
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+
+    [neutron]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = ironic
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+
+    [nova]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = ironic
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+
+    [cinder]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = ironic
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [conductor]
+
+    [pxe]
+    tftp_root = /var/lib/ironic/tftpboot
+    tftp_master_path = /var/lib/ironic/tftpboot/master_images
+
+    [deploy]
+    http_root = /var/lib/ironic/httpboot
+
+    [redfish]
+    use_swift = false
+
+    [agent]
+    deploy_logs_local_path = /var/lib/ironic/deploy-logs
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: ironic
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: ironic
+    app.kubernetes.io/part-of: genestack
+  name: ironic-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-register-programs-9e52e6b498c8

@@ -497,7 +497,7 @@ spec:
     kind: Deployment
     name: magnum-api
 ---
-# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-db-sync-e6aa343dafc4
+# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-db-sync-01a5cc3d1b65
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -509,7 +509,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-db-sync-e6aa343dafc4
+  name: magnum-db-sync-01a5cc3d1b65
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -702,7 +702,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-conf-34099d5a66b4
+                  name: magnum-job-config
         - emptyDir: {}
           name: state
 ---
@@ -1376,6 +1376,120 @@ metadata:
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
   name: magnum-conf-34099d5a66b4
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-job-config
+apiVersion: v1
+data:
+  magnum.conf: |
+    [DEFAULT]
+    use_stderr = true
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = magnum
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = messagingv2
+    retry = 2
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = magnum
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = http://keystone-api.openstack.svc:5000/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = container-infra
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [keystone_auth]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = magnum
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [api]
+    api_paste_config = /var/lib/openstack/etc/magnum/api-paste.ini
+
+    [conductor]
+    workers = 2
+
+    [certificates]
+    cert_manager_type = barbican
+
+    [trust]
+    trustee_domain_name = magnum
+    trustee_domain_admin_name = magnum_domain_admin
+    cluster_user_trust = true
+
+    [barbican_client]
+    region_name = RegionOne
+    endpoint_type = internalURL
+
+    [cinder_client]
+    region_name = RegionOne
+    endpoint_type = internalURL
+
+    [glance_client]
+    region_name = RegionOne
+    endpoint_type = internalURL
+
+    [heat_client]
+    region_name = RegionOne
+    endpoint_type = internalURL
+
+    [magnum_client]
+    region_name = RegionOne
+    endpoint_type = publicURL
+
+    [neutron_client]
+    region_name = RegionOne
+    endpoint_type = internalURL
+
+    [nova_client]
+    region_name = RegionOne
+    endpoint_type = internalURL
+
+    [octavia_client]
+    region_name = RegionOne
+    endpoint_type = internalURL
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: magnum
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: magnum
+    app.kubernetes.io/part-of: genestack
+  name: magnum-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-register-programs-da37690f0110

@@ -875,7 +875,7 @@ spec:
     kind: Deployment
     name: masakari-api
 ---
-# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-db-sync-c10b3d46988c
+# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-db-sync-4c1c9bb78613
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -887,7 +887,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-db-sync-c10b3d46988c
+  name: masakari-db-sync-4c1c9bb78613
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1071,9 +1071,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-conf-1bbd1aeb687a
-              - configMap:
-                  name: masakari-masakarimonitors-conf-870a4d806638
+                  name: masakari-job-config
         - emptyDir: {}
           name: state
 ---
@@ -1774,6 +1772,90 @@ metadata:
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
   name: masakari-hostmonitor-programs-c5a7695504c7
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-job-config
+apiVersion: v1
+data:
+  masakari.conf: |
+    [DEFAULT]
+    use_stderr = true
+    nova_catalog_admin_info = compute:nova:internalURL
+    os_region_name = RegionOne
+    os_privileged_user_name = masakari
+    os_privileged_user_tenant = service
+    os_privileged_user_auth_url = http://keystone-api.openstack.svc:5000/v3
+    os_user_domain_name = service
+    os_project_domain_name = service
+    wait_period_after_service_update = 5
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = masakari
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = messagingv2
+    retry = 2
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = masakari
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = instance-ha
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+  masakarimonitors.conf: |
+    [DEFAULT]
+    use_stderr = true
+
+    [api]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = masakari_monitor
+    user_domain_name = service
+    project_name = masakari_monitor
+    project_domain_name = service
+    region = RegionOne
+    api_interface = internal
+
+    [libvirt]
+    connection_uri = qemu+unix:///system?socket=/run/libvirt/libvirt-sock-ro
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-masakarimonitors-conf-870a4d806638

@@ -574,7 +574,7 @@ spec:
     kind: Deployment
     name: octavia-api
 ---
-# kubernetes:batch/v1:Job octavia-chart/Job/openstack/octavia-db-sync-5e7a50aeb5a0
+# kubernetes:batch/v1:Job octavia-chart/Job/openstack/octavia-db-sync-08f00fc49557
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -586,7 +586,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-db-sync-5e7a50aeb5a0
+  name: octavia-db-sync-08f00fc49557
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -771,7 +771,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-conf-af3040ef4e64
+                  name: octavia-job-config
         - emptyDir: {}
           name: state
 ---
@@ -1293,6 +1293,85 @@ metadata:
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
   name: octavia-connected-py-3b29902a4fbc
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-job-config
+apiVersion: v1
+data:
+  octavia.conf: |
+    [DEFAULT]
+    use_stderr = true
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = octavia
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = load-balancer
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [service_auth]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = octavia
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+
+    [neutron]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = octavia
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+    endpoint_override = http://neutron-api.openstack.svc:9696
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [api_settings]
+    api_base_uri = https://load-balancer.cloud.example.org
+    healthcheck_enabled = true
+    enabled_provider_drivers = ovn:OVN
+    default_provider_driver = ovn
+
+    [driver_agent]
+    enabled_provider_agents = ovn
+
+    [ovn]
+    ovn_nb_private_key = /etc/ovn-tls/identity.pem
+    ovn_nb_certificate = /etc/ovn-tls/identity.pem
+    ovn_sb_private_key = /etc/ovn-tls/identity.pem
+    ovn_sb_certificate = /etc/ovn-tls/identity.pem
+    ovn_nb_ca_cert = /etc/ovn-tls/identity.pem
+    ovn_sb_ca_cert = /etc/ovn-tls/identity.pem
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-policy-yaml-36f8e7e749ea

@@ -613,7 +613,7 @@ spec:
     kind: Deployment
     name: zaqar-api
 ---
-# kubernetes:batch/v1:Job zaqar-chart/Job/openstack/zaqar-db-sync-f7a1dc3997b7
+# kubernetes:batch/v1:Job zaqar-chart/Job/openstack/zaqar-db-sync-155f164b12d5
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -625,7 +625,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-db-sync-f7a1dc3997b7
+  name: zaqar-db-sync-155f164b12d5
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -638,6 +638,7 @@ spec:
   template:
     metadata:
       annotations:
+        genestack.io/options: ab73c11c887f
         genestack.io/secret-zaqar-database: [unknown]
         genestack.io/secret-zaqar-keystone: [unknown]
         genestack.io/secret-zaqar-store: [unknown]
@@ -823,7 +824,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: zaqar-conf-beaabc468055
+                  name: zaqar-job-config
         - name: programs
           projected:
             sources:
@@ -1230,6 +1231,51 @@ metadata:
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
   name: zaqar-conf-beaabc468055
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-job-config
+apiVersion: v1
+data:
+  zaqar.conf: |
+    [DEFAULT]
+    use_stderr = true
+    auth_strategy = keystone
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = zaqar
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = messaging
+    http_connect_timeout = 8
+    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+
+    [trustee]
+    auth_type = password
+    auth_url = http://keystone-api.openstack.svc:5000/v3
+    username = zaqar
+    user_domain_name = service
+
+    [drivers]
+    management_store = sqlalchemy
+    message_store = redis
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-job-config
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-register-programs-e71b22c2a15a

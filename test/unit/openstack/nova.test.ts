@@ -37,7 +37,7 @@ test("the APIs read the image's paste pipeline, and are one service each in Nova
     const value = (wanted: string) => env.find(({ name }) => name === wanted);
     assert.deepEqual(value("OS_NOVA_CONFIG_FILES"), {
       name: "OS_NOVA_CONFIG_FILES",
-      value: "/var/lib/openstack/etc/nova/api-paste.ini;/etc/nova/nova.conf",
+      value: "/var/lib/openstack/etc/nova/api-paste.ini;/etc/nova/nova.conf;/etc/nova/nova-api.conf",
     });
     assert.deepEqual(value("OS_DEFAULT__HOST"), { name: "OS_DEFAULT__HOST", value: `nova-${name}` });
     // Green threads have no time between requests, so RabbitMQ would end idle connections.
@@ -190,7 +190,7 @@ test("libvirt is never restarted by an update, and refuses a node that cannot ru
   assert.equal(init!.check!.command.at(-1), "kvm");
   const qemu = valuesOf({ compute: { ...kvm, virtType: "qemu" } });
   assert.equal(qemu.workloads.libvirt!.init!.check!.command.at(-1), "qemu");
-  assert.match(qemu.files["nova.conf"]!, /^virt_type = qemu$/m);
+  assert.match(qemu.files["nova-compute.conf"]!, /^virt_type = qemu$/m);
 });
 
 test("keys of Ceph are libvirt's alone, each under the UUID by which volumes ask for it", () => {
@@ -222,14 +222,14 @@ test("libvirt listens to its own node, and to others where servers can move", ()
   assert.doesNotMatch(files["libvirt.sh"]!, /listen_tcp|auth_tls|tls_no/);
   assert.match(files["libvirt.sh"]!, /if \[ -d \/node-certificates \]; then set -- --listen; fi/);
   assert.equal(workloads.libvirt!.volumes!.certificates!.secret, "nova-node-certificates");
-  assert.match(files["nova.conf"]!, /^live_migration_scheme = tls$/m);
+  assert.match(files["nova-compute.conf"]!, /^live_migration_scheme = tls$/m);
   assert.ok(jobs!["node-certificates"]);
 
   const bound = valuesOf({ compute: { ...kvm, fileBackends: ["files"] } });
   assert.equal(bound.workloads.libvirt!.volumes!.certificates, undefined);
   assert.equal(bound.workloads.compute!.sidecars, undefined);
   assert.equal(bound.jobs!["node-certificates"], undefined);
-  assert.doesNotMatch(bound.files["nova.conf"]!, /live_migration/);
+  assert.doesNotMatch(bound.files["nova-compute.conf"]!, /live_migration/);
 });
 
 test("what other nodes may do with servers' files runs beside nova-compute, and sees nothing else of the node", () => {
@@ -262,13 +262,19 @@ test("a group's options are read after the others, by the group's pods and by no
   assert.match(files["nova-compute-pinned.conf"]!, /^\[compute\]\ncpu_dedicated_set = 2-15$/m);
   assert.deepEqual(workloads["compute-pinned"]!.command.slice(1), [
     "--config-file=/etc/nova/nova.conf",
+    "--config-file=/etc/nova/nova-compute.conf",
     "--config-file=/etc/nova/nova-compute-pinned.conf",
   ]);
-  for (const [name, pod] of Object.entries({ ...workloads, ...jobs })) {
-    const group = /^compute-(.*)$/.exec(name)?.[1];
-    const own = group ? `nova-compute-${group}.conf` : name === "scheduler" && "nova-scheduler.conf";
-    if (name !== "register") assert.deepEqual(filesOf(pod), ["nova.conf", own].filter(Boolean), name);
-  }
+  const further: Record<string, string[]> = {
+    api: ["nova-api.conf"],
+    metadata: ["nova-api.conf"],
+    scheduler: ["nova-scheduler.conf"],
+    compute: ["nova-compute.conf"],
+    "compute-pinned": ["nova-compute.conf", "nova-compute-pinned.conf"],
+    "compute-gpu": ["nova-compute.conf", "nova-compute-gpu.conf"],
+  };
+  for (const [name, pod] of Object.entries({ ...workloads, ...jobs }))
+    if (name !== "register") assert.deepEqual(filesOf(pod), ["nova.conf", ...(further[name] ?? [])], name);
 });
 
 test("options of the scheduler alone are in the file that it finds by its name; those of others too are not", () => {
