@@ -4,7 +4,8 @@ runtime:
   name: nodejs
   options:
     typescript: false
-    nodeargs: --import tsx
+    # The SDK makes much short-lived garbage, which a larger young generation collects in less time.
+    nodeargs: --import tsx --max-semi-space-size=128
 main: index.ts
 config:
   genestack:footprint:

@@ -24,8 +24,8 @@ export async function lint(): Promise<string[]> {
   const ending = (pattern: RegExp) => files.filter((file) => pattern.test(file));
   const python = await pythonLinters();
   // For a few lines on top of them, all of Kubernetes, cert-manager and the provider would be compiled a second time. The
-  // last one only pins a version.
-  const unchecked = /^(local\/(go|pulumi\/kubernetes)|test\/support\/acme)\//;
+  // last two only pin a version.
+  const unchecked = /^(local\/(go|pulumi\/kubernetes)|test\/support\/(acme|oldest-engine))\//;
   const modules = new Set(
     ending(/\.go$/)
       .filter((file) => !unchecked.test(file))

@@ -118,7 +118,8 @@ async function preview(
   const args = ["preview", "--stack", stack, "--non-interactive", ...policies];
   const { code, stdout, stderr } = await attempt("pulumi", [...args, "--json", "--show-sames"], {
     cwd: folder,
-    env,
+    // A preview stores nothing, but Pulumi 3.277 would still serialize the whole state for each change.
+    env: { ...env, PULUMI_SKIP_CHECKPOINTS: "true" },
   });
   if (code === 0) return (JSON.parse(stdout) as { steps?: Step[] }).steps ?? [];
   // Pulumi leaves violations of policies out of its JSON.

@@ -36,22 +36,36 @@ export function registerObject(
   options: pulumi.CustomResourceOptions = {},
 ): KubernetesResource {
   const secret = object.apiVersion === "v1" && object.kind === "Secret";
-  return new KubernetesResource(
-    typeToken(object),
-    name,
-    {
-      spec: undefined,
-      status: undefined,
-      ...(secret ? withSecretData(object) : object),
-      metadata: withWaits(object),
-    },
-    {
-      version: sdk.version,
-      customTimeouts: timeouts(object),
-      ...(secret ? { additionalSecretOutputs: ["data", "stringData"] } : {}),
-      ...options,
-    },
+  return withoutStackTraces(
+    () =>
+      new KubernetesResource(
+        typeToken(object),
+        name,
+        {
+          spec: undefined,
+          status: undefined,
+          ...(secret ? withSecretData(object) : object),
+          metadata: withWaits(object),
+        },
+        {
+          version: sdk.version,
+          customTimeouts: timeouts(object),
+          ...(secret ? { additionalSecretOutputs: ["data", "stringData"] } : {}),
+          ...options,
+        },
+      ),
   );
+}
+
+/** The SDK formats a stack trace for each promise of a resource, in case it leaks. That is a quarter of the program's CPU time. */
+function withoutStackTraces<T>(work: () => T): T {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  try {
+    return work();
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+  }
 }
 
 /**

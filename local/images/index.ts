@@ -32,6 +32,8 @@ export async function buildImages(references: string[]): Promise<[ImageArchive, 
         ? await programImage(image, await buildImageProgram(image.program))
         : await debianImage(image),
   });
+  // One at a time: Go programs share most packages, which concurrent builds would compile twice.
+  for (const image of images) if ("program" in image) await buildImageProgram(image.program);
   return [await build(pause), ...(await inPairs(images.map((image) => () => build(image))))];
 }
 

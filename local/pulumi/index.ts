@@ -3,23 +3,26 @@ import { join } from "node:path";
 import { bin, project, state } from "../paths";
 import { attempt } from "../run";
 import { link } from "../tools";
+import { download } from "../tools/download";
 import { builtPath, buildGo, type GoProgram } from "../tools/go";
-import { downloadPulumi } from "./download";
+import { pulumiRelease } from "../tools/releases";
 import { completeStates } from "./earlier-states";
 import { kubernetesProvider } from "./kubernetes-provider";
 
-/** The oldest engine that the program runs on, and the one that is built here. */
-const engineVersion = "3.200.0";
+/** The oldest engine that the program runs on. */
+export const oldestVersion = "3.200.0";
 
-const engine: GoProgram = {
+/** The engine that is built here. */
+const engineVersion = "3.277.0";
+
+export const engineProgram = (module: string, version: string): GoProgram => ({
   name: "pulumi",
-  module: "local/pulumi/engine",
+  module,
   package: "github.com/pulumi/pulumi/pkg/v3/cmd/pulumi",
-  variables: { "github.com/pulumi/pulumi/sdk/v3/go/common/version.Version": `v${engineVersion}` },
-  // Most of what the engine computes is the state as JSON, before and after every step. This writes the same bytes in
-  // two thirds of the time.
-  experiments: "jsonv2",
-};
+  variables: { "github.com/pulumi/pulumi/sdk/v3/go/common/version.Version": `v${version}` },
+});
+
+const engine = engineProgram("local/pulumi/engine", engineVersion);
 
 export interface Pulumi {
   /** Folder with the pulumi command. */
@@ -48,7 +51,7 @@ async function find(): Promise<Pulumi> {
   if (existsSync(plugins)) return build();
   const own = await onPath();
   if (own) return own;
-  const downloaded = existsSync(builtPath(engine)) ? undefined : await downloadPulumi();
+  const downloaded = existsSync(builtPath(engine)) ? undefined : await download(pulumiRelease);
   return (await withPlugins(downloaded)) ?? build();
 }
 
@@ -69,7 +72,7 @@ async function withPlugins(folder: string | undefined): Promise<Pulumi | undefin
   if (!folder) return undefined;
   const pulumi = join(folder, "pulumi");
   const version = (await attempt(pulumi, ["version"], { timeout: 10 })).stdout.trim();
-  if (!atLeast(version, engineVersion)) return undefined;
+  if (!atLeast(version, oldestVersion)) return undefined;
   const env = { ...common, PULUMI_HOME: join(state, "pulumi-official") };
   for (const name of providers) {
     const args = ["plugin", "install", "resource", name, versionOf(name)];

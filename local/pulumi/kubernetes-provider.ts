@@ -12,8 +12,7 @@ export const kubernetesProvider = (version: string): GoProgram => ({
   module: "local/pulumi/kubernetes",
   package: ".",
   variables: { [`${module}/provider/v4/pkg/version.Version`]: version },
-  // Half of the build goes into constructors for Go programs, which hardly run here.
-  unoptimized: `${module}/sdk/v4/...`,
+  patched: { module: `${module}/sdk/v4`, files: { "go/kubernetes/yaml/v2/kinds.go": "sdk/kinds.go" } },
   embedded: {
     from: `${module}/provider/v4`,
     files: {

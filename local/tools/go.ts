@@ -1,8 +1,9 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { cached, cachePath, hashOf } from "../cache";
 import { logs, project } from "../paths";
 import { run } from "../run";
+import { compilerEnvironment, compilerFlags } from "./compiler";
 
 /** An executable built from a Go module of this project. */
 export interface GoProgram {
@@ -14,10 +15,8 @@ export interface GoProgram {
   package: string;
   /** Values for string variables of the linked packages: `import/path.Name` -> value. */
   variables?: Record<string, string>;
-  /** Experiments of the Go toolchain to build it with (GOEXPERIMENT). */
-  experiments?: string;
-  /** Pattern of packages to compile without optimisation: they are large, and hardly run. */
-  unoptimized?: string;
+  /** Files to replace in a required module: path in that module -> path in this one. */
+  patched?: { module: string; files: Record<string, string> };
   /** Files that the module embeds and another module holds: paths in that one, by file name. */
   embedded?: { from: string; files: Record<string, string> };
 }
@@ -30,8 +29,9 @@ const hashOfProgram = (program: GoProgram) =>
     texts: [
       program.package,
       ...linked(program),
-      ...[program.experiments, program.unoptimized].filter((text) => text !== undefined),
+      ...compilerFlags,
       ...(program.embedded ? [JSON.stringify(program.embedded)] : []),
+      ...(program.patched ? [JSON.stringify(program.patched)] : []),
     ],
     paths: [join(project, program.module)],
   });
@@ -46,14 +46,15 @@ export async function buildGo(program: GoProgram): Promise<string> {
   await cached(name, hashOfProgram(program), `build ${name}`, async (draft) => {
     mkdirSync(logs, { recursive: true });
     const ldflags = ["-s", "-w", ...linked(program)].join(" ");
-    const options = ["-mod=readonly", "-trimpath", "-ldflags", ldflags];
-    if (program.unoptimized) options.push(`-gcflags=${program.unoptimized}=-N -l -dwarf=false`);
-    options.push(...(await overlay(program)));
+    const options = ["-mod=readonly", "-trimpath", "-ldflags", ldflags, ...compilerFlags];
+    const scratch = join(draft, "scratch");
+    options.push(...(await overlay(program)), ...(await patch(program, scratch)));
     await run("go", ["build", ...options, "-o", join(draft, name), program.package], {
       cwd: join(project, program.module),
-      env: { CGO_ENABLED: "0", GOEXPERIMENT: program.experiments ?? "", GOFLAGS: "", GOWORK: "off" },
+      env: compilerEnvironment,
       log: join(logs, `build-${name}.log`),
     });
+    rmSync(scratch, { recursive: true, force: true });
   });
   return builtPath(program);
 }
@@ -69,6 +70,20 @@ async function overlay({ name, module, embedded }: GoProgram): Promise<string[]>
   const file = join(logs, `overlay-${name}.json`);
   writeFileSync(file, JSON.stringify({ Replace: Object.fromEntries(places) }));
   return ["-overlay", file];
+}
+
+/** The option by which the build uses a patched copy of a required module. Go refuses overlays in its module cache. */
+async function patch({ module, patched }: GoProgram, scratch: string): Promise<string[]> {
+  if (!patched) return [];
+  const own = join(project, module);
+  const copy = join(scratch, "module");
+  mkdirSync(scratch);
+  await run("cp", ["--recursive", "--no-preserve=mode", await goModule(module, patched.module), copy]);
+  for (const [path, file] of Object.entries(patched.files)) copyFileSync(join(own, file), join(copy, path));
+  for (const file of ["go.mod", "go.sum"]) copyFileSync(join(own, file), join(scratch, file));
+  const modfile = join(scratch, "go.mod");
+  await run("go", ["mod", "edit", `-replace=${patched.module}=${copy}`, modfile]);
+  return ["-modfile", modfile];
 }
 
 /** Folder of a module that a Go module of this project requires, downloaded where needed. */

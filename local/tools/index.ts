@@ -3,10 +3,12 @@ import { join } from "node:path";
 import type { Node } from "../node/node";
 import { bin } from "../paths";
 import { buildGo, builtPath, type GoProgram } from "./go";
+import { obtain } from "./obtain";
+import { etcdRelease, helmRelease, kubernetesRelease } from "./releases";
 
 const version = "k8s.io/component-base/version";
 
-/** Kubernetes, etcd, metrics-server, the volume provisioner and the load balancer. Charts ask the server for its version. */
+/** Kubernetes and etcd. Charts ask the server for its version. */
 const kube: GoProgram = {
   name: "kube",
   module: "local/go/kubernetes",
@@ -19,19 +21,8 @@ const kube: GoProgram = {
   },
 };
 
-/** The programs that kube acts as. */
-const kubePrograms = [
-  "etcd",
-  "kube-apiserver",
-  "kube-controller-manager",
-  "kube-scheduler",
-  "kubelet",
-  "kube-proxy",
-  "kubectl",
-  "metrics-server",
-  "volume-provisioner",
-  "load-balancer",
-];
+/** metrics-server, the volume provisioner and the load balancer. */
+const addons: GoProgram = { name: "addons", module: "local/go/kubernetes", package: "./addons" };
 
 const coredns: GoProgram = { name: "coredns", module: "local/go/kubernetes", package: "./coredns" };
 const networkPolicy: GoProgram = { name: "network-policy", module: "local/go/network-policy", package: "." };
@@ -49,8 +40,8 @@ const helm: GoProgram = {
   },
 };
 
-/** Builds helm, or finds it in the cache; returns its path. */
-export const buildHelm = (): Promise<string> => buildGo(helm);
+/** Downloads or builds helm, or finds it in the cache; returns its path. */
+export const buildHelm = (): Promise<string> => obtain("helm", helmRelease, helm);
 
 /** The S3 gateway of Versity. */
 export const objectStore: GoProgram = {
@@ -60,12 +51,14 @@ export const objectStore: GoProgram = {
 };
 
 /** Whether the largest part of the tools is there already. */
-export const toolsAreBuilt = (): boolean => existsSync(builtPath(kube));
+export const toolsAreBuilt = (): boolean => existsSync(builtPath(addons));
 
 /** Builds what the nodes and their user need, one after the other: each build takes all cores. */
 export async function installTools(nodes: Node[]): Promise<void> {
-  const path = await buildGo(kube);
-  for (const name of kubePrograms) link(name, path);
+  for (const release of [kubernetesRelease, etcdRelease])
+    for (const name of release.files) link(name, await obtain(name, release, kube));
+  for (const name of ["metrics-server", "volume-provisioner", "load-balancer"])
+    link(name, await buildGo(addons));
   link("coredns", await buildGo(coredns));
   link(networkPolicy.name, await buildGo(networkPolicy));
   link("helm", await buildHelm());

@@ -126,6 +126,22 @@ test("A preview needs no cluster; an update names the one that does not answer",
     },
   ));
 
+test("The provider's own components register objects under their usual types", () =>
+  withProgram(
+    `const metadata = { name: "it", namespace: "ns" };
+     const objs = [
+       { apiVersion: "v1", kind: "ConfigMap", metadata },
+       { apiVersion: "networking.k8s.io/v1", kind: "NetworkPolicy", metadata, spec: { podSelector: {} } },
+     ];
+     const provider = new kubernetes.Provider("files", { renderYamlToDirectory: "rendered" });
+     new kubernetes.yaml.v2.ConfigGroup("group", { objs }, { provider });`,
+    async ({ pulumi }) => {
+      const output = await succeeds(pulumi("preview"));
+      assert.match(output, /kubernetes:core\/v1:ConfigMap group:ns\/it/);
+      assert.match(output, /kubernetes:networking\.k8s\.io\/v1:NetworkPolicy group:ns\/it/);
+    },
+  ));
+
 const failures: [string, string, RegExp][] = [
   ["An error of the program", `throw new Error("no such flavor");`, /Error: no such flavor\n.*index\.ts/],
   [

@@ -59,7 +59,12 @@ export async function inSandbox<T>(
       KUBECONFIG: kubeconfig ?? join(folder, "kubeconfig"),
     };
     const pulumi = (...args: string[]) =>
-      attempt("pulumi", [...args, "--stack", stack, "--non-interactive"], { cwd: folder, env, timeout: 180 });
+      attempt("pulumi", [...args, "--stack", stack, "--non-interactive"], {
+        cwd: folder,
+        // Halves the time of a preview from nothing.
+        env: args[0] === "preview" ? { ...env, PULUMI_SKIP_CHECKPOINTS: "true" } : env,
+        timeout: 180,
+      });
     const init = await pulumi("stack", "init");
     if (init.code !== 0) throw new Error(init.stderr);
     return await use({ folder, env, pulumi });

@@ -1,5 +1,5 @@
-// One binary for all of Kubernetes, etcd, metrics-server, the volume provisioner and the load balancer: it acts by the name
-// that it is called by. Linked once instead of ten times, it is a tenth of the size and of the build time.
+// One binary for all of Kubernetes and etcd: it acts by the name that it is called by. Linking once instead of seven times saves
+// disk and build time.
 package main
 
 import (
@@ -10,7 +10,6 @@ import (
 	_ "time/tzdata"
 
 	"go.etcd.io/etcd/server/v3/etcdmain"
-	genericapiserver "k8s.io/apiserver/pkg/server"
 	"k8s.io/component-base/cli"
 	_ "k8s.io/component-base/logs/json/register"
 	_ "k8s.io/component-base/metrics/prometheus/clientgo"
@@ -21,7 +20,6 @@ import (
 	proxy "k8s.io/kubernetes/cmd/kube-proxy/app"
 	scheduler "k8s.io/kubernetes/cmd/kube-scheduler/app"
 	kubelet "k8s.io/kubernetes/cmd/kubelet/app"
-	metricsserver "sigs.k8s.io/metrics-server/cmd/metrics-server/app"
 )
 
 var programs = map[string]func() int{
@@ -31,12 +29,7 @@ var programs = map[string]func() int{
 	"kubelet":                 func() int { return cli.Run(kubelet.NewKubeletCommand(context.Background())) },
 	"kube-proxy":              func() int { return cli.Run(proxy.NewProxyCommand()) },
 	"kubectl":                 func() int { return cli.Run(kubectl.NewDefaultKubectlCommand()) },
-	"metrics-server": func() int {
-		return cli.Run(metricsserver.NewMetricsServerCommand(genericapiserver.SetupSignalHandler()))
-	},
-	"etcd":               func() int { etcdmain.Main(os.Args); return 0 },
-	"volume-provisioner": provisionVolumes,
-	"load-balancer":      balanceLoad,
+	"etcd":                    func() int { etcdmain.Main(os.Args); return 0 },
 }
 
 func main() {
