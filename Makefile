@@ -7,6 +7,7 @@ LEVELS ?=
 export TESTS ?=
 export MINUTES ?=
 export PART ?=
+export ONLY ?=
 export VERBOSE ?=
 local := node --import tsx local/main.ts
 # Node.js reads it when it starts; local/authorities.ts writes it.
@@ -75,7 +76,7 @@ load: export LOAD_SECONDS = $(SECONDS)
 load: node_modules/.ready ## many clients at once on the running cloud; CLIENTS=30, SECONDS=20, SERVICES="neutron nova", RECORDS=2000
 	@$(local) load --stack $(STACK) --clients="$$CLIENTS" --seconds="$$LOAD_SECONDS" --services="$$SERVICES" --records="$$RECORDS"
 
-bench: node_modules/.ready ## print the figures of this machine: times, objects, memory; of STACK=base drills as well; SERVICES=all or "octavia zaqar"
+bench: node_modules/.ready ## print the figures of this machine: times, objects, memory; ONLY="start updates" for parts; of STACK=base drills as well; SERVICES=all or "octavia zaqar"
 	@$(local) bench --stack $(STACK)
 
 golden: node_modules/.ready ## write test/golden anew, for review with git diff

@@ -40,7 +40,7 @@ const SECONDS = ".seconds";
 
 /** What the cache holds, and the seconds that each entry took. */
 export function cacheEntries(): { name: string; seconds: number }[] {
-  return readdirSync(cache)
+  return (existsSync(cache) ? readdirSync(cache) : [])
     .filter((name) => existsSync(join(cache, name, SECONDS)))
     .map((name) => ({ name, seconds: Number(readFileSync(join(cache, name, SECONDS), "utf8")) }));
 }

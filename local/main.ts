@@ -37,7 +37,12 @@ const commands: Record<string, (args: string[]) => unknown> = {
   "test-all": () => testAll(process.env.PART || undefined, minutesOf(process.env.MINUTES)),
   tempest: (args) => testCloud(args.flatMap((arg) => arg.split(" ").filter(Boolean))),
   load: (args) => load(loadOptions(args)),
-  bench: (args) => bench(stackOf(args), process.env.SERVICES?.match(/\w+/g) ?? []),
+  bench: (args) =>
+    bench(
+      stackOf(args),
+      process.env.SERVICES?.match(/\w+/g) ?? [],
+      process.env.ONLY?.match(/\S+/g) ?? undefined,
+    ),
 };
 
 function stackOf(args: string[]): string {

@@ -55,8 +55,8 @@ export interface UpOptions extends Partial<ClusterOptions> {
   overlay?: string;
 }
 
-/** The recipe of `make up`. Every step is skipped when its result is there. */
-export function up(options: UpOptions): Promise<void> {
+/** The recipe of `make up`. Every step is skipped when its result is there. Returns the environment for clients. */
+export function up(options: UpOptions): Promise<Record<string, string>> {
   return exclusively("make up", async () => {
     const start = Date.now();
     const local = options.cluster === "local";
@@ -77,6 +77,7 @@ export function up(options: UpOptions): Promise<void> {
     if (existsSync(authorityFile)) console.log(`\nBrowsers want to be told to trust ${authorityFile}.`);
     console.log(`\nTry:\n  . .genestack/env\n  openstack token issue`);
     if (first.length > 0) console.log(`\nA first server:\n  ${first.join("\n  ")}`);
+    return env;
   });
 }
 

@@ -1,6 +1,6 @@
 import { UserError } from "../../components/error";
 import { duration } from "../progress";
-import { run, type RunResult } from "../run";
+import { attempt, run, type RunResult } from "../run";
 
 /** What was measured, in the order in which it is printed. */
 export type Figures = [what: string, figure: string][];
@@ -21,6 +21,13 @@ export async function succeed(command: Promise<RunResult>): Promise<void> {
 }
 
 export const mib = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(0)} MiB`;
+
+/** Disk that folders take together, without what is mounted in them. Files that go meanwhile are an error to du. */
+export async function diskOf(...folders: string[]): Promise<string> {
+  const { stdout } = await attempt("du", ["-cxsm", ...folders]);
+  const total = stdout.trim().split("\n").pop()!;
+  return `${total.split("\t")[0]} MiB`;
+}
 
 /** What the cluster's own processes and the pods take, together and each. */
 export async function memory(env: Record<string, string>): Promise<Figures> {

@@ -1,26 +1,54 @@
 import { cpus, loadavg, totalmem } from "node:os";
+import { UserError } from "../../components/error";
+import { didYouMean } from "../../components/nearest";
 import { withEmptyCluster } from "../empty-cluster";
-import { measureAio } from "./aio";
+import { project } from "../paths";
+import { run } from "../run";
+import { measureIdle } from "./aio";
+import { measureBackup } from "./backup";
 import { measureBase } from "./base";
-import type { Figures } from "./figures";
+import { type Figures, timer } from "./figures";
+import { measureFirstStart } from "./first-start";
 import { measureServices } from "./services";
+import { measureUpdates } from "./updates";
+
+/** What is measured on `aio` after its first start, in order. */
+const onCloud = { idle: measureIdle, updates: measureUpdates, backup: measureBackup };
+const parts = ["start", ...Object.keys(onCloud), "test"];
 
 /**
  * Prints what the main jobs of a footprint take on this machine, on a cluster that starts from nothing.
  *
  * @param services further ones, of which it tells what they take instead
+ * @param only parts of the benchmark of `aio`. Default: all.
  */
-export async function bench(stack: string, services: string[] = []): Promise<void> {
+export async function bench(stack: string, services: string[] = [], only = parts): Promise<void> {
+  for (const part of only)
+    if (!parts.includes(part))
+      throw new UserError(`unknown benchmark "${part}"${didYouMean(part, parts)}`, {
+        remedy: `ONLY takes any of ${parts.join(", ")}`,
+      });
   const machine = `${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GiB`;
   const load = loadavg()[0]!.toFixed(1);
   const figures: Figures = [];
-  await withEmptyCluster(async () => {
-    try {
-      if (services.length > 0) await measureServices(figures, services);
-      else await (stack === "base" ? measureBase(figures) : measureAio(figures));
-    } finally {
-      console.log(`\n${machine}, load ${load} before`);
-      for (const [what, figure] of figures) console.log(`${what.padEnd(56)}${figure}`);
-    }
-  });
+  try {
+    if (services.length > 0) await withEmptyCluster(() => measureServices(figures, services));
+    else if (stack === "base") await withEmptyCluster(() => measureBase(figures));
+    else await measureAio(figures, only);
+  } finally {
+    console.log(`\n${machine}, load ${load} before`);
+    for (const [what, figure] of figures) console.log(`${what.padEnd(56)}${figure}`);
+  }
+}
+
+async function measureAio(figures: Figures, only: string[]): Promise<void> {
+  if (only.some((part) => part !== "test"))
+    await withEmptyCluster(async () => {
+      const env = await measureFirstStart(figures);
+      for (const [part, measure] of Object.entries(onCloud))
+        if (only.includes(part)) await measure(figures, env);
+    });
+  // It brings its own cluster.
+  if (only.includes("test"))
+    await timer(figures)("make test", () => run(".ci/run", [], { cwd: project, inherit: true }));
 }

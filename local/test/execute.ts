@@ -4,15 +4,15 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { project } from "../paths";
-import { type Level, levels } from "./levels";
+import type { TestFile } from "./files";
 import { unlistedSkips } from "./skips";
 
 /** Runs test files in one process group, and tells whether every test in them ran and passed. */
-export async function execute(level: Level, files: string[], env: Record<string, string>): Promise<boolean> {
+export async function execute(files: TestFile[], env: Record<string, string>): Promise<boolean> {
   const folder = mkdtempSync(join(tmpdir(), "genestack-test-"));
   const report = join(folder, "report.tap");
   try {
-    if (!(await spawnTests(level, files, env, report))) return false;
+    if (!(await spawnTests(files, env, report))) return false;
     const skips = unlistedSkips(readFileSync(report, "utf8"));
     for (const skip of skips) console.log(`✖ not listed in local/test/skips.ts: ${skip}`);
     return skips.length === 0;
@@ -21,12 +21,8 @@ export async function execute(level: Level, files: string[], env: Record<string,
   }
 }
 
-async function spawnTests(
-  level: Level,
-  files: string[],
-  env: Record<string, string>,
-  report: string,
-): Promise<boolean> {
+async function spawnTests(files: TestFile[], env: Record<string, string>, report: string): Promise<boolean> {
+  const { level, timeout } = files[0]!;
   const options = [
     // Node would leave one core idle, which is half of a small machine.
     `--test-concurrency=${availableParallelism()}`,
@@ -37,7 +33,7 @@ async function spawnTests(
     "--test-reporter=tap",
     `--test-reporter-destination=${report}`,
   ];
-  const child = spawn("node", ["--import", "tsx", "--test", ...options, ...files], {
+  const child = spawn("node", ["--import", "tsx", "--test", ...options, ...files.map(({ name }) => name)], {
     cwd: project,
     env: { ...process.env, ...env },
     stdio: "inherit",
@@ -46,7 +42,6 @@ async function spawnTests(
   // Ctrl-C does not reach another process group.
   const stop = (): void => void process.kill(-child.pid!, "SIGKILL");
   process.once("exit", stop);
-  const { timeout } = levels[level];
   const timer = setTimeout(() => {
     console.log(`✖ stopped after ${timeout} s`);
     stop();

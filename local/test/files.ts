@@ -12,9 +12,11 @@ export interface TestFile {
   needs: Need;
   /** Whether it leaves the cluster unusable for other files. */
   spoils: boolean;
+  /** Seconds after which it counts as hung. */
+  timeout: number;
 }
 
-/** Reads the lines `// @needs NEED` and `// @spoils`. */
+/** Reads the lines `// @needs NEED`, `// @spoils` and `// @timeout SECONDS`. */
 export function describeFile(name: string, level: Level, source: string): TestFile {
   const [, declared = levels[level].needs] = /^\/\/ @needs (.*?)\s*$/m.exec(source) ?? [];
   const need = needs.find((one) => one === declared);
@@ -22,7 +24,8 @@ export function describeFile(name: string, level: Level, source: string): TestFi
     throw new UserError(`${name} needs "${declared}"${didYouMean(declared, needs)}`, {
       remedy: `declare one of ${needs.join(", ")}`,
     });
-  return { name, level, needs: need, spoils: /^\/\/ @spoils\s*$/m.test(source) };
+  const timeout = Number(/^\/\/ @timeout (\d+)\s*$/m.exec(source)?.[1] ?? levels[level].timeout);
+  return { name, level, needs: need, spoils: /^\/\/ @spoils\s*$/m.test(source), timeout };
 }
 
 /** Every test, by level. Within a level, those that can share its cluster come first. */
@@ -34,7 +37,8 @@ export function allFiles(): TestFile[] {
       .sort()
       .map((name) => `test/${level}/${name}`)
       .map((name) => describeFile(name, level, readFileSync(join(project, name), "utf8")));
-    const shares = (file: TestFile): boolean => file.needs === levels[level].needs && !file.spoils;
+    const shares = (file: TestFile): boolean =>
+      [levels[level].needs, "cloud"].includes(file.needs) && !file.spoils;
     return [...files.filter(shares), ...files.filter((file) => !shares(file))];
   });
 }

@@ -16,8 +16,7 @@ async function withTools(work: Work): Promise<void> {
 }
 
 async function withCloud(stack: string, work: Work): Promise<void> {
-  await up({ stack, cluster: "local" });
-  await withTools(work);
+  await work(await up({ stack, cluster: "local" }));
 }
 
 export const fixtures: Record<Need, (work: Work) => Promise<void>> = {
@@ -28,16 +27,15 @@ export const fixtures: Record<Need, (work: Work) => Promise<void>> = {
     await work({});
   },
   tools: withTools,
+  // Unless the file follows others that have a cloud.
+  cloud: (work) => withCloud("aio", work),
   aio: (work) => withCloud("aio", work),
   // On a cluster of its own, because removed services leave their data behind.
   "all-services": (work) =>
-    withTools((env) =>
-      withEmptyCluster(async () => {
-        const overlay = servicesOverlay(serviceNames);
-        await up({ stack: "aio", cluster: "local", overlay });
-        await work({ ...env, GENESTACK_OVERLAY: overlay });
-      }),
-    ),
+    withEmptyCluster(async () => {
+      const overlay = servicesOverlay(serviceNames);
+      await work(await up({ stack: "aio", cluster: "local", overlay }));
+    }),
   // The test starts the cluster itself.
   "empty-cluster": (work) => withTools((env) => withEmptyCluster(() => work(env))),
   "three-nodes": (work) =>

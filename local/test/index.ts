@@ -10,7 +10,6 @@ import { standardSet } from "./levels";
 import { readPasses } from "./passes";
 import { type Result, summarize } from "./report";
 import { byFixture, matching, ofLevels, partOf } from "./select";
-import { keepStackFiles } from "./stack-files";
 
 /** `make test`: the files of these levels that match these patterns, or the standard set if there are neither. */
 export function test(levels: string[], patterns: string[], minutes?: number): Promise<void> {
@@ -77,11 +76,8 @@ function batches(group: TestFile[]): TestFile[][] {
 
 async function runBatch(batch: TestFile[], env: Record<string, string>): Promise<Result> {
   const start = Date.now();
-  const { level } = batch[0]!;
-  const names = batch.map(({ name }) => name);
-  console.log(`\n▶ ${batch.length === 1 ? names[0] : level}`);
-  const putBack = keepStackFiles();
-  const passed = level === "lint" ? (await lint()).length === 0 : await execute(level, names, env);
-  putBack();
+  const { name, level } = batch[0]!;
+  console.log(`\n▶ ${batch.length === 1 ? name : level}`);
+  const passed = level === "lint" ? (await lint()).length === 0 : await execute(batch, env);
   return { passed, milliseconds: Date.now() - start };
 }

@@ -1,5 +1,13 @@
 /** What a test file needs before it starts; fixtures.ts provides it. */
-export const needs = ["nothing", "tools", "aio", "all-services", "empty-cluster", "three-nodes"] as const;
+export const needs = [
+  "nothing",
+  "tools",
+  "cloud",
+  "aio",
+  "all-services",
+  "empty-cluster",
+  "three-nodes",
+] as const;
 export type Need = (typeof needs)[number];
 
 interface LevelFacts {
@@ -35,5 +43,10 @@ export const standardSet = [
   "test/plugins/oidc-proxy.test.ts",
   "test/golden/stacks.test.ts",
   "test/golden/invariants.test.ts",
-  "test/services/",
+  "test/services/all.test.ts",
+  "test/services/catalog.test.ts",
+  "test/services/related.test.ts",
+  "test/services/schedules.test.ts",
+  "test/e2e/1-core.test.ts",
+  "test/e2e/5-restore-service.test.ts",
 ];

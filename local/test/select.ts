@@ -3,7 +3,7 @@ import { UserError } from "../../components/error";
 import { didYouMean } from "../../components/nearest";
 import { project } from "../paths";
 import type { TestFile } from "./files";
-import { levels } from "./levels";
+import { levels, type Need } from "./levels";
 
 export function ofLevels(files: TestFile[], names: string[]): TestFile[] {
   const known = Object.keys(levels);
@@ -43,13 +43,18 @@ export function partOf(files: TestFile[], part: string): TestFile[] {
   });
 }
 
-/** Splits files into runs that share one fixture. */
+function satisfies(provided: Need, needed: Need): boolean {
+  if (needed === "empty-cluster") return false;
+  const served = (need: Need): Need => (need === "cloud" ? "aio" : need);
+  return served(provided) === served(needed) || (provided === "all-services" && needed === "cloud");
+}
+
+/** Splits files into runs that share the fixture of their first file. */
 export function byFixture(files: TestFile[]): TestFile[][] {
   const groups: TestFile[][] = [];
   for (const file of files) {
-    const previous = groups.at(-1)?.at(-1);
-    const shares = previous?.needs === file.needs && !previous.spoils && file.needs !== "empty-cluster";
-    if (shares) groups.at(-1)!.push(file);
+    const group = groups.at(-1);
+    if (group && !group.at(-1)!.spoils && satisfies(group[0]!.needs, file.needs)) group.push(file);
     else groups.push([file]);
   }
   return groups;

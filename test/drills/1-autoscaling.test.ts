@@ -26,5 +26,7 @@ test("Load on Keystone raises its replicas, and they fall again", async () => {
     await stop();
   }
   await eventually("the replicas of before", 600, async () => (await replicas()) === before);
-  assert.equal(await replicas(), before);
+  const { conditions } = (await kubectlJson("get", "hpa", "keystone-api", "-n", namespace)).status;
+  // The autoscaler still has metrics, so the low load is what removed the pods.
+  assert.equal(conditions.find(({ type }: any) => type === "ScalingActive").status, "True");
 });

@@ -1,4 +1,5 @@
 // @needs empty-cluster
+// @timeout 10800
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { get } from "node:https";

@@ -1,7 +1,6 @@
 // @spoils
 import assert from "node:assert/strict";
-import { copyFileSync, readFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { parse } from "yaml";
 import { objectStore } from "../../local/node/object-store";
@@ -10,24 +9,18 @@ import { readSettings } from "../../settings/read";
 import { startBareCluster } from "../support/bare-cluster";
 import { eventually, make, openstack, up } from "../support/cloud";
 import { type OwnStore, startOwnStore } from "../support/object-store";
+import { configure, genestack, stackFile } from "../support/operator";
 import { project } from "../support/preview";
+import { copyStackFiles, stackFolder } from "../support/stack-copy";
 
-const file = join(project, "Pulumi.aio.yaml");
-const saved = `${file}.saved`;
-const inProject = { cwd: project, timeout: 1500 };
-const genestack = (...args: string[]) => run("genestack", args, inProject);
+const backup = { target: { type: "s3", ...objectStore } };
 
 let store: OwnStore;
 before(async () => {
-  copyFileSync(file, saved);
   store = await startOwnStore();
-  const target = Object.entries({ type: "s3", ...objectStore });
-  const plain = target.flatMap(([key, value]) => ["--plaintext", `genestack:backup.target.${key}=${value}`]);
-  await run("pulumi", ["config", "set-all", "--stack", "aio", "--path", ...plain], inProject);
+  configure({ backup });
 });
 after(async () => {
-  copyFileSync(saved, file);
-  rmSync(saved);
   await make("destroy");
   store.stop();
 });
@@ -53,17 +46,18 @@ test("A cloud that is lost with its cluster and its state comes back with all th
   const made = await makeUsers(120);
   const lost = Date.now();
 
-  await startBareCluster(readSettings(parse(readFileSync(file, "utf8")).config), 1);
+  await startBareCluster(readSettings(parse(readFileSync(stackFile, "utf8")).config), 1);
+  // The new state has another salt.
+  copyStackFiles();
+  configure({ backup });
   await useStore();
   await genestack("restore", "latest", "--stack", "aio", "--yes");
 
   // It tells clients of the new authority, and of the new password of admin.
-  assert.equal((await make("up")).code, 0);
-  const users = await run(
-    "bash",
-    ["-c", ". .genestack/env; openstack user list -f value -c Name"],
-    inProject,
-  );
+  assert.equal((await make("up", `GENESTACK_OVERLAY=${stackFolder}`)).code, 0);
+  const users = await run("bash", ["-c", ". .genestack/env; openstack user list -f value -c Name"], {
+    cwd: project,
+  });
   const found = new Set(users.split("\n"));
   const missing = [...made].filter(([name]) => !found.has(name)).map(([, time]) => (lost - time) / 1000);
   context.diagnostic(`${made.size} users, and none of the last ${Math.round(Math.max(0, ...missing))} s`);

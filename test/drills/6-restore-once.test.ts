@@ -1,35 +1,27 @@
 // @needs empty-cluster
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { after, before, test } from "node:test";
+import { before, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
+import { buildImages } from "../../local/images";
+import { pushImages } from "../../local/node/registry";
 import { run } from "../../local/run";
 import { defaultServices } from "../../settings/schema";
 import {
   eventually,
   kubectl,
   kubectlJson,
-  make,
   namespace,
   openstack,
   secret,
   startJob,
   up,
 } from "../support/cloud";
-import {
-  configure,
-  genestack,
-  keepStackFile,
-  restart,
-  skipCheckpoints,
-  storeSecret,
-  takeBackup,
-} from "../support/operator";
+import { configure, genestack, restart, skipCheckpoints, storeSecret, takeBackup } from "../support/operator";
 
 /* One restore, then key rotations and updates that recreate its Job. Each test builds on the previous one. */
 
 const keySecrets = ["keystone-fernet-keys", "keystone-credential-keys", "barbican-kek"];
-const putBack = keepStackFile();
 skipCheckpoints();
 
 /** How to read each secret, by its expected content. */
@@ -40,13 +32,12 @@ let rotated: Record<string, string>[];
 before(async () => {
   // Barbican takes several keys since 2025.1. With this retention, each manual backup expires all earlier ones.
   configure({ barbican: { release: "2025.1" }, backup: { keep: { points: 1, days: 0 } } });
-  const { code, stdout, stderr } = await make("up");
-  assert.equal(code, 0, stdout + stderr);
+  await pushImages(await buildImages(["genestack.local/openstack:2025.1"]));
+  await up();
   // A scheduled rotation or backup would change the keys or expire the backup too early.
   const cronJobs = ["keystone-fernet-rotate", "keystone-credential-rotate", "backup-points"];
   await kubectl("patch", "cronjob", "-n", namespace, ...cronJobs, '--patch={"spec":{"suspend":true}}');
 });
-after(putBack);
 
 const readKeys = () => Promise.all(keySecrets.map(secret));
 

@@ -1,34 +1,24 @@
 import assert from "node:assert/strict";
-import { copyFileSync, readFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import { after, before, test, type TestContext } from "node:test";
 import { parse } from "yaml";
 import { buildImages } from "../../local/images";
 import { pushImages } from "../../local/node/registry";
 import { attempt, run } from "../../local/run";
 import { createImage, kubectlJson, namespace, openstack, up } from "../support/cloud";
-import { project } from "../support/preview";
-
-/* The way back goes into the stack's file, which is as before in the end. */
-
-const file = join(project, "Pulumi.aio.yaml");
-const saved = `${file}.saved`;
+import { genestack, inProject, stackFile } from "../support/operator";
+import { copyStackFiles } from "../support/stack-copy";
 
 before(async () => {
-  copyFileSync(file, saved);
   await pushImages(await buildImages(["genestack.local/openstack:2025.1"]));
 });
 after(async () => {
-  copyFileSync(saved, file);
-  rmSync(saved);
+  copyStackFiles();
   for (const name of ["first", "second", "third"])
     for (const kind of ["network", "image", "volume", "user"])
       await attempt("openstack", [kind, "delete", name]);
   await up();
 });
-
-const inProject = { cwd: project, timeout: 1500 };
-const genestack = (...args: string[]) => run("genestack", args, inProject);
 
 const names = async (kind: string): Promise<string[]> =>
   (await openstack<{ Name: string }[]>(kind, "list")).map(({ Name }) => Name);
@@ -65,7 +55,7 @@ test("A restore brings back exactly what there was, and the services work with i
 
 /** The settings of the stack, but for the data that it is to have. */
 function readStackFile(): Record<string, unknown> {
-  const { config } = parse(readFileSync(file, "utf8"));
+  const { config } = parse(readFileSync(stackFile, "utf8"));
   delete config["genestack:restore"];
   return config;
 }

@@ -7,13 +7,11 @@ import { buildImages } from "../../local/images";
 import { pushImages } from "../../local/node/registry";
 import { attempt } from "../../local/run";
 import { eventually, kubectl, kubectlJson, namespace, openstack, up } from "../support/cloud";
-import { boot, configure, genestack, keepStackFile, skipCheckpoints } from "../support/operator";
-import { project } from "../support/preview";
-
-const putBack = keepStackFile();
+import { boot, configure, genestack, skipCheckpoints } from "../support/operator";
+import { copyStackFiles, stackFolder } from "../support/stack-copy";
 
 after(async () => {
-  putBack();
+  copyStackFiles();
   await attempt("openstack", ["server", "delete", "--wait", "rolled-back"]);
   await attempt("openstack", ["network", "delete", "before-upgrade"]);
   skipCheckpoints();
@@ -31,7 +29,7 @@ async function imagesOf(kind: string, component: string): Promise<[name: string,
 async function killUpgrade(): Promise<void> {
   configure({ neutron: { release: "2025.1" } });
   const args = ["up", "--stack", "aio", "--yes", "--skip-preview"];
-  const update = spawn("pulumi", args, { cwd: project, stdio: "ignore" });
+  const update = spawn("pulumi", args, { cwd: stackFolder, stdio: "ignore" });
   const ended = once(update, "exit");
   const job = await eventually("the migration", 600, async () => {
     const jobs = await imagesOf("jobs", "db-sync");

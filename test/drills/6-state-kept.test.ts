@@ -17,13 +17,11 @@ import {
   configure,
   genestack,
   inProject,
-  keepStackFile,
   skipCheckpoints,
   stackFile,
   storeSecret,
 } from "../support/operator";
 
-const putBack = keepStackFile();
 skipCheckpoints();
 
 let store: OwnStore;
@@ -32,7 +30,6 @@ before(async () => {
   configure({ backup: { target: { type: "s3", ...objectStore } } });
 });
 after(async () => {
-  putBack();
   await make("destroy");
   store.stop();
 });

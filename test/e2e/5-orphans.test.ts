@@ -2,12 +2,9 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { attempt } from "../../local/run";
 import { createImage, eventually, kubectl, namespace, openstack } from "../support/cloud";
-import { boot, genestack, keepStackFile, takeBackup } from "../support/operator";
-
-const putBack = keepStackFile();
+import { boot, genestack, takeBackup } from "../support/operator";
 
 after(async () => {
-  putBack();
   await attempt("openstack", ["server", "delete", "--wait", "after-restore"], { timeout: 300 });
 });
 

@@ -3,12 +3,9 @@ import { after, test } from "node:test";
 import { attempt, run } from "../../local/run";
 import { defaultServices } from "../../settings/schema";
 import { kubectl, namespace, openstack } from "../support/cloud";
-import { genestack, keepStackFile, restart, takeBackup } from "../support/operator";
-
-const putBack = keepStackFile();
+import { genestack, restart, takeBackup } from "../support/operator";
 
 after(async () => {
-  putBack();
   await attempt("openstack", ["network", "delete", "before-backup"]);
 });
 

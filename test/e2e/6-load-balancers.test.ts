@@ -4,7 +4,8 @@ import { run } from "../../local/run";
 import { defaultServices } from "../../settings/schema";
 import { kubectl, namespace, up } from "../support/cloud";
 import { as, createMember, deleteMember, type Member } from "../support/member";
-import { configure, genestack, keepStackFile, skipCheckpoints, takeBackup } from "../support/operator";
+import { configure, genestack, skipCheckpoints, takeBackup } from "../support/operator";
+import { copyStackFiles } from "../support/stack-copy";
 import { answerFrom, balance, createWebServers, deleteWebServers } from "../support/web-servers";
 
 /* Octavia, which a cloud has where its settings name it: load balancers of a plain member. */
@@ -12,7 +13,6 @@ import { answerFrom, balance, createWebServers, deleteWebServers } from "../supp
 let lena: Member;
 let address: string;
 
-const putBack = keepStackFile();
 skipCheckpoints();
 
 before(async () => {
@@ -23,7 +23,7 @@ before(async () => {
 });
 
 after(async () => {
-  putBack();
+  copyStackFiles();
   await deleteWebServers(lena);
   await deleteMember(lena);
   await up();

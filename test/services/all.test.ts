@@ -13,42 +13,104 @@ import { headersOf } from "../support/services";
 
 let urls: Record<string, string>;
 let headers: Record<string, string>;
+let externalNetwork: string;
 
 before(async () => {
   urls = await endpoints();
   headers = { ...(await headersOf()), "client-id": randomUUID() };
+  externalNetwork = (await openstack("network", "show", "external")).id;
 });
 
-/** Path, and what the answer has. */
-const calls: Record<Exclude<ServiceName, "ceilometer" | "horizon" | "skyline">, [string, RegExp]> = {
-  keystone: ["/users", /"freezer"/],
-  glance: ["/v2/images", /"tiny"/],
-  placement: ["/resource_providers", /"generation"/],
-  barbican: ["/v1/secrets", /"total"/],
-  cinder: ["/v3/types", /"volume_types"/],
-  neutron: ["/v2.0/networks", /"external"/],
-  nova: ["/v2.1/flavors", /"m1.tiny"/],
-  heat: ["/v1/PROJECT/stacks", /"stacks"/],
-  designate: ["/v2/pools", /"ns\.genestack\.test\."/],
-  octavia: ["/v2/lbaas/loadbalancers", /"loadbalancers"/],
-  masakari: ["/v1/PROJECT/segments", /"nodes"/],
-  magnum: ["/v1/mservices", /"magnum-conductor"/],
-  ironic: ["/v1/nodes", /"nodes"/],
-  gnocchi: ["/v1/resource_type", /"instance"/],
-  cloudkitty: ["/v1/rating/modules", /"hashmap"/],
-  zaqar: ["/v2/queues", /"queues"/],
-  blazar: ["/v1/leases", /"leases"/],
-  freezer: ["/v2/PROJECT/jobs", /"jobs"/],
+interface Collection {
+  path: string;
+  /** Creates an item with a name in it. */
+  item: (name: string) => object;
+  /** Default: POST to the collection. */
+  put?: true;
+  /** For listing it. */
+  query?: string;
+}
+
+const collections: Record<Exclude<ServiceName, "ceilometer" | "horizon" | "skyline">, Collection> = {
+  keystone: { path: "/groups", item: (name) => ({ group: { name } }) },
+  glance: { path: "/v2/images", item: (name) => ({ name, visibility: "private" }) },
+  placement: { path: "/resource_providers", item: (name) => ({ name }) },
+  barbican: { path: "/v1/secrets", item: (name) => ({ name }) },
+  cinder: { path: "/v3/qos-specs", item: (name) => ({ qos_specs: { name } }) },
+  neutron: { path: "/v2.0/security-groups", item: (name) => ({ security_group: { name } }) },
+  nova: { path: "/v2.1/os-aggregates", item: (name) => ({ aggregate: { name } }) },
+  heat: {
+    path: "/v1/PROJECT/stacks",
+    item: (name) => ({ stack_name: name, template: { heat_template_version: "2018-08-31" } }),
+  },
+  designate: { path: "/v2/zones", item: (name) => ({ name: `${name}.example.`, email: "dns@example.org" }) },
+  octavia: {
+    path: "/v2/lbaas/loadbalancers",
+    item: (name) => ({ loadbalancer: { name, vip_network_id: externalNetwork } }),
+  },
+  masakari: {
+    path: "/v1/PROJECT/segments",
+    item: (name) => ({ segment: { name, recovery_method: "auto", service_type: "compute" } }),
+  },
+  magnum: {
+    path: "/v1/quotas",
+    item: (name) => ({ project_id: name, resource: "Cluster", hard_limit: 1 }),
+    query: "?all_tenants=true",
+  },
+  ironic: { path: "/v1/chassis", item: (description) => ({ description }) },
+  gnocchi: { path: "/v1/resource/generic", item: (id) => ({ id }) },
+  cloudkitty: { path: "/v1/rating/module_config/hashmap/groups", item: (name) => ({ name }) },
+  zaqar: { path: "/v2/queues", item: () => ({}), put: true },
+  blazar: {
+    path: "/v1/leases",
+    item: (name) => ({
+      name,
+      start_date: "2099-01-01 00:00",
+      end_date: "2099-01-02 00:00",
+      reservations: [],
+      events: [],
+    }),
+  },
+  freezer: {
+    path: "/v2/PROJECT/clients",
+    item: (name) => ({ client_id: name, hostname: name, uuid: randomUUID().replaceAll("-", "") }),
+  },
 };
 
-test("Every API answers who has a token, and nobody else", async (context) => {
+test("Every API stores an item and lists it, and refuses a request without a token", async (context) => {
   const { id } = await openstack("project", "show", "admin");
-  for (const [service, [path, expected]] of Object.entries(calls))
+  for (const [service, { path, item, put, query = "" }] of Object.entries(collections))
     await context.test(service, async () => {
       const url = `${urls[service]}${path.replace("PROJECT", id)}`;
-      assert.match(await (await fetch(url, { headers })).text(), expected);
+      const name = `item-${randomUUID().slice(0, 8)}`;
+      const request = { method: put ? "PUT" : "POST", headers, body: JSON.stringify(item(name)) };
+      const written = await fetch(put ? `${url}/${name}` : url, request);
+      assert.ok(written.ok, `${written.status} ${await written.text()}`);
+      assert.match(await (await fetch(`${url}${query}`, { headers })).text(), new RegExp(name));
       assert.equal((await fetch(url)).status, 401);
     });
+});
+
+/** Path, and what the deployment has put there. */
+const deployed: Partial<Record<ServiceName, [string, RegExp]>> = {
+  keystone: ["/users", /"freezer"/],
+  glance: ["/v2/images", /"tiny"/],
+  cinder: ["/v3/types", /"files"/],
+  neutron: ["/v2.0/networks", /"external"/],
+  nova: ["/v2.1/flavors", /"m1.tiny"/],
+  designate: ["/v2/pools", /"ns\.genestack\.test\."/],
+  masakari: ["/v1/PROJECT/segments", /"nodes"/],
+  magnum: ["/v1/mservices", /"magnum-conductor"/],
+  gnocchi: ["/v1/resource_type", /"instance"/],
+  cloudkitty: ["/v1/rating/modules", /"hashmap"/],
+};
+
+test("The services have their initial data", async () => {
+  const { id } = await openstack("project", "show", "admin");
+  for (const [service, [path, expected]] of Object.entries(deployed)) {
+    const response = await fetch(`${urls[service]}${path.replace("PROJECT", id)}`, { headers });
+    assert.match(await response.text(), expected, service);
+  }
 });
 
 test("Ceilometer tells Gnocchi of a new volume", async () => {

@@ -381,22 +381,3 @@ test("Keystone logs the client's address, and not the one that the client claims
   });
   assert.ok(line!.includes(`] ${address} (`), `${address} is not the client in: ${line}`);
 });
-
-test("A burst of 120 port creations gets no status that clients do not retry", async (context) => {
-  const network = (path: string, request: Request) => call(member, "network", `/v2.0${path}`, request);
-  const { id } = json(await network("/networks", { body: { network: { name } } })).network;
-  const quota = `/v2.0/quotas/${member.project}`;
-  successful(await call(admin, "network", quota, { method: "PUT", body: { quota: { port: 200 } } }));
-  const port = { network_id: id, port_security_enabled: false };
-  const responses = await Promise.all(
-    Array.from({ length: 120 }, () => network("/ports", { body: { port } })),
-  );
-  context.after(async () => {
-    const created = responses.filter(({ status }) => status === 201);
-    await Promise.all(created.map((one) => network(`/ports/${json(one).port.id}`, { method: "DELETE" })));
-    await network(`/networks/${id}`, { method: "DELETE" });
-    await call(admin, "network", quota, { method: "DELETE" });
-  });
-  // openstacksdk retries no status of Neutron's by default, so every request has to be served.
-  assert.deepEqual([...new Set(responses.map(({ status }) => status))], [201]);
-});

@@ -11,6 +11,8 @@ export interface Checkout {
   /** Checks a commit out; at first it is that of the project. */
   checkOut: (commit: string) => Promise<unknown>;
   make: (...args: string[]) => Promise<RunResult>;
+  /** Runs a command, which variables may precede. */
+  attempt: (...words: string[]) => Promise<RunResult>;
   /** Runs a script in the environment of the clone's cloud. */
   shell: (script: string, env?: Record<string, string>) => Promise<string>;
   /** Deletes its cluster and itself. */
@@ -29,6 +31,7 @@ export async function cloneProject(): Promise<Checkout> {
     folder,
     checkOut: (commit) => run("git", ["checkout", "--quiet", commit], options),
     make: (...args) => attempt("env", [...withoutProject(), "make", ...args], options),
+    attempt: (...words) => attempt("env", [...withoutProject(), ...words], options),
     shell: (script, env) =>
       run("env", [...withoutProject(), "sh", "-euc", `. .genestack/env; ${script}`], { ...options, env }),
     remove: async () => {
@@ -40,7 +43,9 @@ export async function cloneProject(): Promise<Checkout> {
 
 /** Arguments of `env` that take away what the tests have of the project's own `.genestack/env`. */
 function withoutProject(): string[] {
-  const names = Object.keys(process.env).filter((name) => /^(PULUMI_|OS_|GENESTACK_|KUBECONFIG$)/.test(name));
+  const names = Object.keys(process.env).filter((name) =>
+    /^(PULUMI_|OS_|GENESTACK_|KUBECONFIG$|NODE_TEST_CONTEXT$|MAKEFLAGS$)/.test(name),
+  );
   const path = process.env.PATH!.split(":").filter((folder) => !folder.startsWith(project));
   return [...names.flatMap((name) => ["-u", name]), `PATH=${path.join(":")}`];
 }

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { parse, stringify } from "yaml";
 import { attempt, run, type RunResult } from "../../local/run";
 import { type Overlay, project } from "./preview";
+import { stackFolder } from "./stack-copy";
 
 /*
  * The running cloud, over the interfaces that its users have. The environment of the tests is that of
@@ -69,7 +70,7 @@ export async function pulumi(args: string[], overlay: Overlay = {}, stack = "aio
   const folder = join(project, ".genestack", "test");
   mkdirSync(folder, { recursive: true });
   const config = join(folder, `Pulumi.${stack}.yaml`);
-  cpSync(join(project, `Pulumi.${stack}.yaml`), config);
+  cpSync(join(stackFolder, `Pulumi.${stack}.yaml`), config);
   const file = parse(readFileSync(config, "utf8")) as { config: Overlay };
   writeFileSync(config, stringify({ ...file, config: { ...file.config, ...overlay } }));
   const all = [...args, "--stack", stack, "--config-file", config, "--non-interactive"];

@@ -1,22 +1,19 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseDocument } from "yaml";
+import { restartWorkloads } from "../../local/restart";
 import { run } from "../../local/run";
-import { kubectl, kubectlJson, namespace, openstack } from "./cloud";
-import { project } from "./preview";
+import { kubectlJson, namespace, openstack } from "./cloud";
+import { copyStackFiles, stackFolder } from "./stack-copy";
 
-/* An operator's commands on the stack `aio`. Restore and rollback write its stack file, so these use the file itself. */
+/* An operator's commands on the stack `aio`. Restore and rollback write its stack file, so these use a copy. */
 
-export const stackFile = join(project, "Pulumi.aio.yaml");
-export const inProject = { cwd: project, timeout: 1500 };
+copyStackFiles();
+
+export const stackFile = join(stackFolder, "Pulumi.aio.yaml");
+export const inProject = { cwd: stackFolder, timeout: 1500 };
 
 export const genestack = (...args: string[]) => run("genestack", args, inProject);
-
-/** Returns how to put the stack file back as it is now. */
-export function keepStackFile(): () => void {
-  const content = readFileSync(stackFile);
-  return () => writeFileSync(stackFile, content);
-}
 
 /** Has this file's updates write the state once, at their end, which halves their time. Not for tests that kill Pulumi. */
 export function skipCheckpoints(): void {
@@ -78,7 +75,5 @@ export async function restart(services: readonly string[]): Promise<void> {
   const workloads: string[] = items
     .filter(({ spec }: any) => spec.updateStrategy?.type !== "OnDelete")
     .map(({ kind, metadata }: any) => `${kind}/${metadata.name}`);
-  await kubectl("rollout", "restart", "-n", namespace, ...workloads);
-  for (const workload of workloads)
-    await run("kubectl", ["rollout", "status", "-n", namespace, workload], { timeout: 900 });
+  await restartWorkloads(workloads);
 }

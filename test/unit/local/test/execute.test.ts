@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -7,7 +7,6 @@ import { project } from "../../../../local/paths";
 import { attempt } from "../../../../local/run";
 import { describeFile } from "../../../../local/test/files";
 import { summarize } from "../../../../local/test/report";
-import { keepStackFiles } from "../../../../local/test/stack-files";
 
 const folder = mkdtempSync(join(tmpdir(), "genestack-runner-"));
 after(() => rmSync(folder, { recursive: true }));
@@ -16,7 +15,7 @@ after(() => rmSync(folder, { recursive: true }));
 async function passes(source: string): Promise<boolean> {
   const file = join(folder, "inner.test.cjs");
   writeFileSync(file, `const { test, describe } = require("node:test"); ${source}`);
-  const script = `require("./local/test/execute").execute("unit", [${JSON.stringify(file)}], {}).then(console.error)`;
+  const script = `require("./local/test/execute").execute([${JSON.stringify(describeFile(file, "unit", ""))}], {}).then(console.error)`;
   const args = ["-u", "NODE_TEST_CONTEXT", "node", "--require", "tsx/cjs", "--eval", script];
   return JSON.parse((await attempt("env", args, { cwd: project })).stderr);
 }
@@ -43,14 +42,4 @@ test("The summary names what failed and what did not run", () => {
     "e2e: FAILED: b",
     "e2e: NOT RUN: c",
   ]);
-});
-
-test("A stack file gets its settings back, and keeps the salt of the current state", () => {
-  const [aio, base] = ["aio", "base"].map((stack) => join(folder, `Pulumi.${stack}.yaml`));
-  for (const file of [aio!, base!]) writeFileSync(file, "encryptionsalt: old\nconfig: {}\n");
-  const putBack = keepStackFiles(folder);
-  writeFileSync(aio!, "config: { changed: true }\nencryptionsalt: new\n");
-  putBack();
-  assert.equal(readFileSync(aio!, "utf8"), "config: {}\nencryptionsalt: new\n");
-  assert.equal(readFileSync(base!, "utf8"), "encryptionsalt: old\nconfig: {}\n");
 });

@@ -27,7 +27,7 @@ test("A file has the needs of its level unless it declares others", () => {
 
 test("A file is chosen by its path in any form, a part of it, or a pattern", () => {
   const name = "test/e2e/5-restore-time.test.ts";
-  for (const pattern of [name, `./${name}`, join(project, name), "restore-time", "e2e/**restore*.ts"])
+  for (const pattern of [name, `./${name}`, join(project, name), "restore-time", "e2e/**restore-t*.ts"])
     assert.deepEqual(names(matching(files, [pattern])), [name]);
 });
 
@@ -42,6 +42,13 @@ test("The standard set runs its cheap levels first, and needs one cloud", () => 
     groups.map(([first]) => first!.needs),
     ["nothing", "tools", "all-services"],
   );
+});
+
+test("A file that needs any cloud shares the previous one, and gets `aio` when it runs alone", () => {
+  const groupsOf = (...needs: string[]) =>
+    byFixture(needs.map((need) => describeFile(need, "e2e", `// @needs ${need}`))).map(names);
+  assert.deepEqual(groupsOf("all-services", "cloud", "aio"), [["all-services", "cloud"], ["aio"]]);
+  assert.deepEqual(groupsOf("tools", "cloud", "aio"), [["tools"], ["cloud", "aio"]]);
 });
 
 test("The parts hold every file once, in order", () => {

@@ -1,0 +1,78 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { KubeObject } from "../../components/chart/object";
+import { project, state } from "../paths";
+import { duration } from "../progress";
+import { restartWorkloads } from "../restart";
+import { run } from "../run";
+import { withBareProgram } from "./bare-program";
+import type { Figures } from "./figures";
+
+type Environment = Record<string, string>;
+
+const pulumi = (env: Environment, ...args: string[]): Promise<string> =>
+  run("pulumi", [...args, "--stack=aio", "--non-interactive"], { cwd: project, env });
+
+async function millisecondsOf(work: () => Promise<unknown>): Promise<number> {
+  const start = Date.now();
+  await work();
+  return Date.now() - start;
+}
+
+const ratio = (own: number, baseline: number): string =>
+  `${duration(0, own)} / ${duration(0, baseline)} = ${(own / baseline).toFixed(2)}`;
+
+/** A preview and two option changes on the running `aio`, each against a baseline in the same run. */
+export async function measureUpdates(figures: Figures, env: Environment): Promise<void> {
+  // Only the second update makes services depend on the backup Jobs, which costs a checkpoint for each.
+  await pulumi({ ...env, PULUMI_SKIP_CHECKPOINTS: "true" }, "up", "--yes", "--skip-preview");
+  await measurePreview(figures, env);
+  // Cumulative, so that each update changes one option.
+  const options: Record<string, number> = {};
+  for (const [readers, option, value] of [
+    ["nova-compute", "cpu_allocation_ratio", 8],
+    ["all of Nova", "long_rpc_timeout", 1900],
+  ] as const) {
+    options[option] = value;
+    figures.push([`option of ${readers} / kubectl restart`, await measureOption(options, env)]);
+  }
+}
+
+async function measurePreview(figures: Figures, env: Environment): Promise<void> {
+  const { deployment } = JSON.parse(await pulumi(env, "stack", "export")) as {
+    deployment: { resources: object[] };
+  };
+  const count = deployment.resources.length;
+  await withBareProgram(count, env, async (previewBare) => {
+    const own = await millisecondsOf(() => pulumi(env, "preview", "--expect-no-changes"));
+    figures.push([
+      `no-change preview / ${count} empty ConfigMaps`,
+      ratio(own, await millisecondsOf(previewBare)),
+    ]);
+  });
+}
+
+async function measureOption(options: Record<string, number>, env: Environment): Promise<string> {
+  const folder = join(state, "bench");
+  mkdirSync(folder, { recursive: true });
+  const config = { "genestack:nova": { config: { "nova.conf": { DEFAULT: options } } } };
+  writeFileSync(join(folder, "Pulumi.aio.yaml"), JSON.stringify({ config }));
+  const before = await podTemplates(env);
+  const update = await millisecondsOf(() =>
+    pulumi({ ...env, GENESTACK_OVERLAY: folder }, "up", "--yes", "--skip-preview"),
+  );
+  const rolled = [...(await podTemplates(env))].flatMap(([name, template]) =>
+    template === before.get(name) ? [] : name,
+  );
+  const restart = await millisecondsOf(() => restartWorkloads(rolled, env));
+  return `${ratio(update, restart)}; workloads: ${rolled.length}`;
+}
+
+/** Workload, as `kind/name` -> its pod template, in JSON. */
+async function podTemplates(env: Environment): Promise<Map<string, string>> {
+  const args = ["get", "deployments,statefulsets,daemonsets", "--namespace=openstack", "--output=json"];
+  const { items } = JSON.parse(await run("kubectl", args, { env })) as { items: KubeObject[] };
+  return new Map(
+    items.map(({ kind, metadata, spec }) => [`${kind}/${metadata.name}`, JSON.stringify(spec.template)]),
+  );
+}
