@@ -14,11 +14,16 @@ import { headersOf } from "../support/services";
 let urls: Record<string, string>;
 let headers: Record<string, string>;
 let externalNetwork: string;
+let clusterImage: string;
 
 before(async () => {
   urls = await endpoints();
-  headers = { ...(await headersOf()), "client-id": randomUUID() };
+  headers = { ...(await headersOf()), "client-id": randomUUID(), "x-openstack-ironic-api-version": "1.80" };
   externalNetwork = (await openstack("network", "show", "external")).id;
+  const body = JSON.stringify({ name: "cluster-image", os_distro: "fedora-coreos" });
+  clusterImage = (
+    (await (await fetch(`${urls.glance}/v2/images`, { method: "POST", headers, body })).json()) as any
+  ).id;
 });
 
 interface Collection {
@@ -27,8 +32,6 @@ interface Collection {
   item: (name: string) => object;
   /** Default: POST to the collection. */
   put?: true;
-  /** For listing it. */
-  query?: string;
 }
 
 const collections: Record<Exclude<ServiceName, "ceilometer" | "horizon" | "skyline">, Collection> = {
@@ -53,11 +56,16 @@ const collections: Record<Exclude<ServiceName, "ceilometer" | "horizon" | "skyli
     item: (name) => ({ segment: { name, recovery_method: "auto", service_type: "compute" } }),
   },
   magnum: {
-    path: "/v1/quotas",
-    item: (name) => ({ project_id: name, resource: "Cluster", hard_limit: 1 }),
-    query: "?all_tenants=true",
+    path: "/v1/clustertemplates",
+    item: (name) => ({
+      name,
+      coe: "kubernetes",
+      image_id: clusterImage,
+      external_network_id: "external",
+      flavor_id: "m1.tiny",
+    }),
   },
-  ironic: { path: "/v1/chassis", item: (description) => ({ description }) },
+  ironic: { path: "/v1/nodes", item: (name) => ({ name, driver: "fake-hardware" }) },
   gnocchi: { path: "/v1/resource/generic", item: (id) => ({ id }) },
   cloudkitty: { path: "/v1/rating/module_config/hashmap/groups", item: (name) => ({ name }) },
   zaqar: { path: "/v2/queues", item: () => ({}), put: true },
@@ -79,14 +87,14 @@ const collections: Record<Exclude<ServiceName, "ceilometer" | "horizon" | "skyli
 
 test("Every API stores an item and lists it, and refuses a request without a token", async (context) => {
   const { id } = await openstack("project", "show", "admin");
-  for (const [service, { path, item, put, query = "" }] of Object.entries(collections))
+  for (const [service, { path, item, put }] of Object.entries(collections))
     await context.test(service, async () => {
       const url = `${urls[service]}${path.replace("PROJECT", id)}`;
       const name = `item-${randomUUID().slice(0, 8)}`;
       const request = { method: put ? "PUT" : "POST", headers, body: JSON.stringify(item(name)) };
       const written = await fetch(put ? `${url}/${name}` : url, request);
       assert.ok(written.ok, `${written.status} ${await written.text()}`);
-      assert.match(await (await fetch(`${url}${query}`, { headers })).text(), new RegExp(name));
+      assert.match(await (await fetch(url, { headers })).text(), new RegExp(name));
       assert.equal((await fetch(url)).status, 401);
     });
 });
