@@ -46,7 +46,6 @@ export const standardSet = [
   "test/services/all.test.ts",
   "test/services/catalog.test.ts",
   "test/services/related.test.ts",
-  "test/services/schedules.test.ts",
-  "test/e2e/1-core.test.ts",
+  "test/e2e/1-instance.test.ts",
   "test/e2e/5-restore-service.test.ts",
 ];

@@ -1,0 +1,14 @@
+// @needs cloud
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { attempt } from "../../local/run";
+import { eventually, openstack } from "../support/cloud";
+
+test("An instance boots, and answers a ping from this machine", async (context) => {
+  context.after(() => attempt("openstack", ["server", "delete", "--wait", "pinged"], { timeout: 300 }));
+  const options = ["--image=tiny", "--flavor=m1.tiny", "--network=external", "--security-group=pings"];
+  const { status, addresses } = await openstack("server", "create", ...options, "--wait", "pinged");
+  assert.equal(status, "ACTIVE");
+  const ping = ["-c", "1", "-W", "2", addresses.external[0]];
+  await eventually("it answers", 290, async () => (await attempt("ping", ping)).code === 0);
+});
