@@ -115,12 +115,6 @@ async function build(): Promise<Pulumi> {
     languageHost,
     join(__dirname, "language", languageHost),
   );
-  const analyzer = "pulumi-analyzer-policy";
-  installPlugin(
-    join(plugins, `analyzer-policy-v${engineVersion}`),
-    analyzer,
-    join(__dirname, "language", analyzer),
-  );
   for (const name of providers) {
     const version = versionOf(name);
     const program = programs[name](version);

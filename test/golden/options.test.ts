@@ -58,7 +58,7 @@ test("Options of nova-compute restart it alone, and a Job runs again for an opti
     }),
   });
   const ofNova = changed(objects, workloads).filter((name) => !name.includes(" gnocchi-"));
-  assert.deepEqual(ofNova, ["DaemonSet nova-compute"]);
+  assert.deepEqual(ofNova, ["DaemonSet nova-compute", "StatefulSet nova-compute-ironic"]);
   assert.deepEqual(changed(objects, /^Job$/), ["Job gnocchi-db-sync"]);
 });
 

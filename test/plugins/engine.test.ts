@@ -133,7 +133,7 @@ test("The provider's own components register objects under their usual types", (
        { apiVersion: "v1", kind: "ConfigMap", metadata },
        { apiVersion: "networking.k8s.io/v1", kind: "NetworkPolicy", metadata, spec: { podSelector: {} } },
      ];
-     const provider = new kubernetes.Provider("files", { renderYamlToDirectory: "rendered" });
+     const provider = new kubernetes.Provider("files", { kubeconfig: "", renderYamlToDirectory: "rendered" });
      new kubernetes.yaml.v2.ConfigGroup("group", { objs }, { provider });`,
     async ({ pulumi }) => {
       const output = await succeeds(pulumi("preview"));

@@ -109,6 +109,30 @@ function run(call, reply) {
   });
 }
 
+/** Runs a policy pack. The engine reads its port from the output, and cancels the call to stop it. */
+function runPlugin(call) {
+  const { request } = call;
+  if (request.getKind() !== "analyzer") return refuse(call);
+  const folder = request.getInfo().getProgramDirectory();
+  const env = Object.fromEntries(request.getEnvList().map((entry) => entry.split(/=(.*)/s, 2)));
+  const runner = requireFrom(folder).resolve("./cmd/run-policy-pack");
+  const child = spawn(process.execPath, [runner, ...request.getArgsList(), "."], {
+    cwd: folder,
+    env: { ...process.env, ...env },
+    stdio: ["ignore", "pipe", "pipe"],
+  });
+  running.add(child);
+  child.stdout.on("data", (data) => call.write(new messages.RunPluginResponse().setStdout(data)));
+  child.stderr.on("data", (data) => call.write(new messages.RunPluginResponse().setStderr(data)));
+  child.on("error", (error) => call.emit("error", { code: grpc.status.INTERNAL, details: error.message }));
+  child.on("close", (code) => {
+    running.delete(child);
+    call.write(new messages.RunPluginResponse().setExitcode(code ?? 1));
+    call.end();
+  });
+  call.on("cancelled", () => child.kill("SIGKILL"));
+}
+
 const service = {
   handshake: (call, reply) => {
     engine = call.request.getEngineAddress() || engine;
@@ -130,6 +154,7 @@ const service = {
     "setPackagesList",
   ),
   run,
+  runPlugin,
   runtimeOptionsPrompts: (_, reply) => reply(null, new messages.RuntimeOptionsResponse()),
   about: (_, reply) => {
     const response = new messages.AboutResponse();
