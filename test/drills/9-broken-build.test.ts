@@ -43,5 +43,5 @@ test("A failing e2e test fails the build", async () => {
     import { openstack } from "../support/cloud";
     test("broken on purpose", async () => assert.equal((await openstack("user", "show", "admin")).name, "other"));`;
   writeFileSync(join(checkout.folder, file), source);
-  assert.match(await failingBuild(file), /'admin' !== 'other'/);
+  assert.match(await failingBuild(file), /actual: 'admin'/);
 });
