@@ -17,7 +17,7 @@ import {
 import { consolePorts } from "./nova/libvirt";
 import { bareMetal } from "./nova/bare-metal";
 import { certificates, certificatesJob, serversMove } from "./nova/migration";
-import { apiFile, programFiles, schedulerFile } from "./nova/program-files";
+import { fileLayout, schedulerFile } from "./nova/program-files";
 import { reservationFilters } from "./nova/reservations";
 import { environment, pythonCommand } from "./program";
 import { seed } from "./seed";
@@ -55,12 +55,12 @@ export class Nova<const Given = {}> extends OpenStackService {
 const manage = (...words: string[]) => [`${environment}/bin/nova-manage`, ...words];
 
 /** An API, under one name for all its pods: Nova keeps each name in its list of services for good. */
-const api = (name: string): EnvValues[] => [
+const api = (name: string, files: string[]): EnvValues[] => [
   { name: "OS_DEFAULT__HOST", value: name },
   // The first one is the paste pipeline, which the image has.
   {
     name: "OS_NOVA_CONFIG_FILES",
-    value: `${environment}/etc/nova/api-paste.ini;/etc/nova/nova.conf;/etc/nova/${apiFile}`,
+    value: [`${environment}/etc/nova/api-paste.ini`, ...files.map((file) => `/etc/nova/${file}`)].join(";"),
   },
   // Between requests uwsgi gives green threads no time, and RabbitMQ closes connections without a heartbeat.
   { name: environmentName("oslo_messaging_rabbit", "heartbeat_in_pthread"), value: "true" },
@@ -93,7 +93,7 @@ const archive: Pod & { schedule: string } = {
 /** What the description depends on. */
 export type NovaSurroundings = Pick<
   NovaArgs,
-  "namespace" | "region" | "exposed" | "config" | "workers" | "replicas"
+  "namespace" | "region" | "exposed" | "config" | "workers" | "replicas" | "patches"
 > &
   Pick<NovaArgs, "compute" | "computeGroups" | "console" | "bareMetal" | "reservations"> & {
     keystone: Pick<IdentityService, "internalUrl">;
@@ -112,7 +112,9 @@ export function nova(args: NovaSurroundings) {
   const services = { region_name: region, valid_interfaces: ["internal"] };
   const consoleUrl = args.exposed?.novncproxy?.publicUrl ?? originOf("nova-novncproxy", novnc.port, args);
   const driver = computeOptions(compute);
-  const machines = args.bareMetal ? bareMetal(region, keystone.internalUrl) : undefined;
+  const { programFiles, computeFiles, apiFiles } = fileLayout((args.patches ?? []).length > 0);
+  const ofApis = ["nova.conf", ...apiFiles];
+  const machines = args.bareMetal ? bareMetal(region, keystone.internalUrl, computeFiles) : undefined;
   // New programs understand old messages, not the other way round: the conductor is first, and the API last.
   const afterConductor = { dependsOn: ["StatefulSet/conductor"] };
   return {
@@ -128,15 +130,15 @@ export function nova(args: NovaSurroundings) {
       // No StatefulSets as the ones below: they take no messages but replies, and scale with their load.
       api: {
         ...wsgi("nova.api.openstack.compute.wsgi:init_application", { port: 8774, health: "/" }),
-        env: api("nova-api"),
-        files: ["nova.conf", apiFile],
+        env: api("nova-api", ofApis),
+        files: ofApis,
         dependsOn: ["StatefulSet/conductor", "StatefulSet/scheduler"],
       },
       // For Neutron's agents on the nodes. It has no address outside of the cluster, and believes who knows the secret.
       metadata: {
         ...wsgi("nova.api.metadata.wsgi:init_application", { port: 8775, health: "/" }),
-        env: [...api("nova-metadata"), sharedSecret],
-        files: ["nova.conf", apiFile],
+        env: [...api("nova-metadata", ofApis), sharedSecret],
+        files: ofApis,
         ...afterConductor,
       },
       conductor: consumer([`${environment}/bin/nova-conductor`], { env: pools, init: awaitPlacement }),
@@ -147,7 +149,7 @@ export function nova(args: NovaSurroundings) {
         ...afterConductor,
       }),
       ...(console === "novnc" ? { novncproxy: novncproxy() } : {}),
-      ...computeWorkloads(compute, computeGroups),
+      ...computeWorkloads(compute, computeGroups, computeFiles),
       ...machines?.workloads,
     },
     checksUpgrades: true,

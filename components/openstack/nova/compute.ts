@@ -14,7 +14,6 @@ import {
   migrationOptions,
   serversMove,
 } from "./migration";
-import { computeFile } from "./program-files";
 
 const nodes = z.record(z.string(), z.string()).optional();
 
@@ -82,8 +81,14 @@ export const usualNodes: Record<Compute["driver"], Record<string, string>> = {
 /**
  * A nova-compute on each compute node, and a libvirtd where the driver wants one. A node of a group has the nova-compute
  * of its group, and no other.
+ *
+ * @param shared files that every nova-compute reads after nova.conf
  */
-export function computeWorkloads(compute: Compute, groups: Record<string, ComputeGroup> = {}) {
+export function computeWorkloads(
+  compute: Compute,
+  groups: Record<string, ComputeGroup> = {},
+  shared: string[] = [],
+) {
   const labels = compute.nodes ?? usualNodes[compute.driver];
   const names = Object.keys(groups);
   const taken = names.map((name) => groups[name]!.label);
@@ -94,10 +99,13 @@ export function computeWorkloads(compute: Compute, groups: Record<string, Comput
   const ofGroups = names.map((name, index): [string, Workload] => [
     `compute-${name}`,
     // A node with the labels of two groups is of the one that is named first.
-    on([groupFile(name)], { labels: { ...labels, ...groups[name]!.label }, without: taken.slice(0, index) }),
+    on([...shared, groupFile(name)], {
+      labels: { ...labels, ...groups[name]!.label },
+      without: taken.slice(0, index),
+    }),
   ]);
   return {
-    compute: on([], { labels, without: taken }),
+    compute: on(shared, { labels, without: taken }),
     ...(Object.fromEntries(ofGroups) as Record<`compute-${string}`, Workload>),
     ...(compute.driver === "libvirt" ? { libvirt: { ...libvirt(compute), nodes: { labels } } } : {}),
   };
@@ -111,7 +119,7 @@ const env: EnvValues[] = [
 
 /** It takes no request from anyone but the queue, knows nothing of the databases, and is one per node. */
 export function novaCompute(further: string[], options: Partial<Workload>): Workload {
-  const files = ["nova.conf", computeFile, ...further];
+  const files = ["nova.conf", ...further];
   const command = [
     `${environment}/bin/nova-compute`,
     ...files.map((file) => `--config-file=/etc/nova/${file}`),
