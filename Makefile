@@ -13,7 +13,7 @@ local := node --import tsx local/main.ts
 # Node.js reads it when it starts; local/authorities.ts writes it.
 export NODE_EXTRA_CA_CERTS := $(or $(wildcard $(CURDIR)/.genestack/authorities.crt),$(NODE_EXTRA_CA_CERTS))
 
-.PHONY: help up down destroy distclean status shell tools charts test test-all lint test-unit test-golden test-clusters test-drills test-ha tempest load bench golden schema check
+.PHONY: help up down destroy distclean status shell tools charts test test-all lint test-unit test-golden test-clusters test-drills test-ha tempest load bench golden schema reference check
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 14
@@ -21,7 +21,7 @@ help: ## list the targets
 up: node_modules/.ready ## start the local cluster and run pulumi up on it; STACK=aio, NODES=1 (3 for base), CLUSTER=local|current, CLUSTER_DOMAIN=cluster.local, VERBOSE=1
 	@$(local) up --stack $(STACK) --cluster $(CLUSTER) $(if $(NODES),--nodes $(NODES)) $(if $(CLUSTER_DOMAIN),--cluster-domain="$(CLUSTER_DOMAIN)")
 
-down: node_modules/.ready ## stop the local cluster: no process, mount, interface or rule stays; the data does
+down: node_modules/.ready ## stop the local cluster: removes its processes, mounts, interfaces and rules, and keeps its data
 	@$(local) down
 
 destroy: node_modules/.ready ## stop the local cluster and delete its data
@@ -31,11 +31,11 @@ distclean: node_modules/.ready ## destroy, and delete the caches: binaries, imag
 	@$(local) distclean
 	@rm -rf node_modules charts/vendor
 
-status: node_modules/.ready ## what runs: processes, nodes, pods, endpoints
+status: node_modules/.ready ## show processes, nodes, pods, endpoints
 	@$(local) status
 
 shell: node_modules/.ready ## a shell with pulumi, kubectl, helm and openstack on PATH
-	@test -f .genestack/env || { echo "nothing runs yet; remedy: make up" >&2; exit 1; }
+	@test -f .genestack/env || { echo "no cluster is running; fix: make up" >&2; exit 1; }
 	@. ./.genestack/env && exec $${SHELL:-/bin/sh}
 
 tools: node_modules/.ready ## build the tools (pulumi, kubectl, helm) without starting a cluster
@@ -50,10 +50,10 @@ test: node_modules/.ready ## linters, unit tests, goldens, and a cloud with all 
 test-all: node_modules/.ready ## every test that has not passed on this source yet; PART=2/16 runs one part, MINUTES=60 starts none later
 	@$(local) test-all
 
-lint: node_modules/.ready ## types, formatting, and linters on the files that are newer than they are
+lint: node_modules/.ready ## types, formatting, and linters on files added since commit 8a40adf
 	@$(local) test lint
 
-test-unit: node_modules/.ready ## the tests that need no tools and no cluster, in seconds
+test-unit: node_modules/.ready ## the tests that need no tools and no cluster
 	@$(local) test unit
 
 test-golden: node_modules/.ready ## both stacks, rendered with no cluster, against test/golden
@@ -62,10 +62,10 @@ test-golden: node_modules/.ready ## both stacks, rendered with no cluster, again
 test-clusters: node_modules/.ready ## base on a cluster as strict as production ones, and a stack's cluster identity; under an hour
 	@$(local) test clusters
 
-test-drills: node_modules/.ready ## what takes long: load, kills, destroy, upgrades, the gateway; on the local cluster, two to three hours
+test-drills: node_modules/.ready ## long scenarios: load, kills, destroy, upgrades, the gateway; on the local cluster, two to three hours
 	@$(local) test drills
 
-test-ha: node_modules/.ready ## base on three nodes that fail: pods, nodes, brokers lost, drained, restarted; two to three hours
+test-ha: node_modules/.ready ## base on three nodes that fail: lost, drained and restarted pods and nodes; two to three hours
 	@$(local) test ha
 
 tempest: node_modules/.ready ## Tempest's smoke and API tests on the running cloud; TESTS="smoke image", or a regular expression
@@ -76,19 +76,22 @@ load: export LOAD_SECONDS = $(SECONDS)
 load: node_modules/.ready ## many clients at once on the running cloud; CLIENTS=30, SECONDS=20, SERVICES="neutron nova", RECORDS=2000
 	@$(local) load --stack $(STACK) --clients="$$CLIENTS" --seconds="$$LOAD_SECONDS" --services="$$SERVICES" --records="$$RECORDS"
 
-bench: node_modules/.ready ## print the figures of this machine: times, objects, memory; ONLY="start updates" for parts; of STACK=base drills as well; SERVICES=all or "octavia zaqar"
+bench: node_modules/.ready ## measure times, disk and memory; ONLY="start updates" for parts; STACK=base adds the failure tests; SERVICES=all or "octavia zaqar"
 	@$(local) bench --stack $(STACK)
 
-golden: node_modules/.ready ## write test/golden anew, for review with git diff
+golden: node_modules/.ready ## regenerate test/golden, for review with git diff
 	@GOLDEN=write TESTS=test/golden/stacks.test.ts $(local) test
 
 schema: node_modules/.ready ## write charts/openstack-service/values.schema.json from the types
 	@npm run --silent schema
+
+reference: node_modules/.ready ## regenerate docs/reference, the JSON Schema of stack files, and the descriptions in Pulumi.yaml
+	@$(local) reference
 
 check: node_modules/.ready ## types and formatting
 	@npx tsc --noEmit && npx prettier --check --log-level warn .
 
 node_modules/.ready: package.json package-lock.json
 	@command -v node >/dev/null && [ "$$(node -p 'process.versions.node.split(".")[0]')" -ge 20 ] || \
-	  { echo "Node.js 20 or newer is needed; remedy: install it from https://nodejs.org" >&2; exit 1; }
+	  { echo "Node.js 20 or newer is needed; fix: install it from https://nodejs.org" >&2; exit 1; }
 	@npm ci --silent && touch $@

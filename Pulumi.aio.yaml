@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=settings/stack.schema.json
 config:
   genestack:footprint: aio
   genestack:domain: genestack.test

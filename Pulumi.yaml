@@ -9,9 +9,9 @@ runtime:
 main: index.ts
 config:
   genestack:footprint:
-    description: "Sizes and counts: base (production, high availability) or aio (one small machine)."
+    description: "Default sizes and replica counts: base for highly available production, aio for one small machine."
   genestack:domain:
-    description: Host name under which clients reach the cloud, or an IPv4 address of its nodes, whose ports are the APIs' then.
+    description: DNS domain of the public endpoints, or a node's IPv4 address to use NodePorts instead.
   genestack:region:
     description: Name of the OpenStack region.
     default: RegionOne
@@ -19,130 +19,119 @@ config:
     description: DNS domain of the Kubernetes cluster (the kubelet's clusterDomain).
     default: cluster.local
   genestack:moveToCluster:
-    description: UID of the namespace kube-system in another cluster that the cloud may move to; any other cluster is refused.
+    description: UID of the namespace kube-system in a cluster that the cloud may move to. Any other new cluster is refused.
     default: ""
   genestack:nodes:
-    description: "Placement: controlPlane, compute and network, each with labels (a node selector) and tolerations (as in a pod)."
+    description: Node labels and tolerations for control-plane, compute and network pods.
     default: {}
   genestack:gateway:
-    description: >-
-      What leads to the services under their names: certificate with acme (server, ca, email, dns), authority (secret), issuer and
-      kind, or secret, and the class of the Gateway, where not Envoy Gateway is to be installed; or name, namespace and listener
-      of one that is there. An address as domain has none. Also patches and, with the installed Envoy Gateway, proxyProtocol,
-      externalTrafficPolicy (Local or Cluster), controller.patches, envoy.service and envoy.deployment.
+    description: Gateway that routes public hostnames to the services. Set certificate to create one, or name and namespace to use an existing one.
     default: {}
   genestack:internalTls:
-    description: >-
-      Whether services speak TLS with each other, and with database, queue and cache: true, false, or issuer, a ClusterIssuer of
-      the cluster's own cert-manager.
+    description: Whether connections between the services, and to MariaDB, RabbitMQ and memcached, use TLS. To use an existing ClusterIssuer, set issuer to its name.
     default: "false"
   genestack:imageRegistry:
-    description: Registry that holds all images; the public ones where empty.
+    description: Registry that holds all images. If empty, the public registries are used.
     default: ""
   genestack:imageRegistryLogin:
-    description: "Of a registry that asks for it: username, password. Encrypted: pulumi config set --secret --path."
+    description: Credentials for imageRegistry. Set them with pulumi config set --secret --path.
     default: {}
   genestack:storageClass:
-    description: StorageClass of every volume; the cluster's default where empty.
+    description: StorageClass of all volumes. If empty, the cluster's default is used.
     default: ""
   genestack:retainData:
-    description: "Whether databases, images, keys and vhosts stay when the stack is destroyed: true or false."
+    description: Whether databases, images, keys and vhosts are kept when the stack is destroyed.
     default: "true"
   genestack:services:
     description: OpenStack services to deploy.
     default: [keystone, glance, placement, barbican, cinder, neutron, nova, heat, horizon, skyline]
   genestack:backup:
-    description: >-
-      Restore points of all databases: target with type (volume with size, or s3 with endpoint, bucket, secret and region),
-      schedule, keep.points, keep.days, patches.
+    description: Target, schedule and retention of the database backups.
     default: {}
   genestack:restore:
-    description: "The restore point whose data the cloud is to have: point, at. Written by genestack restore."
+    description: The restore that the next update performs, once. genestack restore writes this setting.
     default: {}
   genestack:monitoring:
-    description: "Metrics, alerts and dashboards: enabled, retention, storage.size, operator.install, operator.patches, exporters.patches, patches."
+    description: Prometheus, Alertmanager, alerts and dashboards.
     default: {}
   genestack:containers:
-    description: "Of services that do not say so: requests.cpu and requests.memory, autoscaleAt, a percentage of the CPU."
+    description: Default resource requests and autoscaling target of the services.
     default: {}
   genestack:mariadbOperator:
-    description: "replicas, patches."
+    description: The MariaDB operator.
     default: {}
   genestack:rabbitmqOperators:
-    description: "replicas, patches."
+    description: RabbitMQ's cluster operator and messaging topology operator.
     default: {}
   genestack:database:
-    description: "MariaDB: replicas, maxConnections, memory of a server, storage.size, proxy.checkSeconds, proxy.patches, patches."
+    description: MariaDB.
     default: {}
   genestack:queue:
-    description: "RabbitMQ: replicas, memory of a broker, storage.size, patches."
+    description: RabbitMQ.
     default: {}
   genestack:cache:
-    description: "memcached: replicas, memory in MiB, patches."
+    description: memcached.
     default: {}
   genestack:keystone:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, domains, identityProviders, patches."
+    description: Keystone, the identity service.
     default: {}
   genestack:glance:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, storage.size, storage.storageClass, stores, webServers, patches."
+    description: Glance, the image service.
     default: {}
   genestack:placement:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches."
+    description: Placement, the resource inventory.
     default: {}
   genestack:barbican:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches."
+    description: Barbican, the key manager.
     default: {}
   genestack:neutron:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches; datapath, tunnel, tunnelNetwork, mtu, providerNetworks, nodes, gateways; ovn.servers, ovn.storage.size, ovn.patches."
+    description: Neutron, the networking service, with OVN.
     default: {}
   genestack:cinder:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, backends, backup, patches."
+    description: Cinder, the block storage service.
     default: {}
   genestack:nova:
-    description: >-
-      release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches; compute.driver (libvirt or fake),
-      compute.virtType, compute.nodes, compute.image; computeGroups.<name>.label and .config; console (novnc or none);
-      migrationNetwork.
+    description: Nova, the compute service.
     default: {}
   genestack:heat:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, webServers, patches."
+    description: Heat, the orchestration service.
     default: {}
   genestack:designate:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, nameServers, pools, patches."
+    description: Designate, the DNS service.
     default: {}
   genestack:octavia:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, amphora.image, amphora.subnet, amphora.flavor, patches."
+    description: Octavia, the load balancing service.
     default: {}
   genestack:masakari:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, monitorsImage, patches."
+    description: Masakari, the instance high availability service.
     default: {}
   genestack:magnum:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, managementCluster, patches."
+    description: Magnum, the container infrastructure service.
     default: {}
   genestack:ironic:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, agent, network, patches."
+    description: Ironic, the bare metal service.
     default: {}
   genestack:gnocchi:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, storage.size, storage.storageClass, store, patches."
+    description: Gnocchi, the metric store.
     default: {}
   genestack:ceilometer:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, resources, definitions, patches."
+    description: Ceilometer, the telemetry collector.
     default: {}
   genestack:cloudkitty:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, prices, patches."
+    description: CloudKitty, the rating service.
     default: {}
   genestack:zaqar:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches."
+    description: Zaqar, the messaging service.
     default: {}
   genestack:blazar:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches."
+    description: Blazar, the reservation service.
     default: {}
   genestack:freezer:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, policies, resources, patches."
+    description: Freezer, the backup service.
     default: {}
   genestack:horizon:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, resources, patches."
+    description: Horizon, the dashboard.
     default: {}
   genestack:skyline:
-    description: "release, image, replicas.min, replicas.max, config, unchecked, resources, patches."
+    description: Skyline, the alternative dashboard.
     default: {}

@@ -4,7 +4,7 @@ import { overlaid, overlayOf } from "./settings/overlay";
 import { readSettings } from "./settings/read";
 
 const overlay = overlayOf(pulumi.getStack());
-if (overlay) pulumi.log.info(`the settings of ${overlay} are over those of the stack`);
+if (overlay) pulumi.log.info(`applying the overlay ${overlay} to the stack's settings`);
 // The SDK's types leave it out.
 const { isConfigSecret } = pulumi.runtime as unknown as { isConfigSecret: (key: string) => boolean };
 const settings = readSettings(overlaid(pulumi.runtime.allConfig(), overlay), isConfigSecret);

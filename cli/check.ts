@@ -1,29 +1,22 @@
-import { type Command, parse, stackHelp } from "./command";
+import { findingsOn, readCluster, textOf } from "../components/preflight";
+import { footprintOf } from "../settings/footprints";
+import type { JsonOption, StackOption } from "./command";
+import { settingsOf } from "./images/stack";
+import { paint, printJson, withProgress } from "./output";
+import { chooseStack } from "./stack";
 
-/** Loaded when it is called, for the sake of the others' start. */
-export const check: Command = {
-  summary: "say what the current cluster lacks for a stack",
-  help: `usage: genestack check [--stack NAME]
-  Asks the cluster that KUBECONFIG names, and the registries of images; changes nothing. \`pulumi up\` asks the same, and
-  refuses to begin where it would fail.
-  --stack NAME  ${stackHelp}
-exit code: 0 where nothing is missing, otherwise 1`,
-  run: async (args) => {
-    const { settingsOf } = await import("./images/stack");
-    const { chooseStack, stackOption } = await import("./stack");
-    const { values } = parse(args, stackOption);
-    const { findingsOn, readCluster, textOf } = await import("../components/preflight");
-    const { footprintOf } = await import("../settings/footprints");
-    const stack = await chooseStack(values.stack);
-    const settings = await settingsOf(stack);
-    const chosen = { settings, footprint: footprintOf(settings) };
-    const findings = await findingsOn(await readCluster(settings), chosen);
-    const { length } = findings;
+export async function check(options: StackOption & JsonOption): Promise<number> {
+  const stack = await chooseStack(options.stack);
+  const settings = await settingsOf(stack);
+  const findings = await withProgress("Checking the cluster", async () =>
+    findingsOn(await readCluster(settings), { settings, footprint: footprintOf(settings) }),
+  );
+  if (options.json) printJson({ stack, findings });
+  else if (findings.length === 0)
+    console.log(paint("green", `The cluster meets the requirements of stack "${stack}".`));
+  else
     console.log(
-      length === 0
-        ? `The cluster has what the stack ${stack} needs.`
-        : `For the stack ${stack} the cluster lacks ${length === 1 ? "one thing" : `${length} things`}:${textOf(findings)}`,
+      paint("red", `Unmet requirements of stack "${stack}": ${findings.length}`) + textOf(findings),
     );
-    return length === 0 ? 0 : 1;
-  },
-};
+  return findings.length === 0 ? 0 : 1;
+}

@@ -11,7 +11,7 @@ export const kubectl = (args: string[], options: RunOptions = {}): Promise<strin
 
 export class JobFailed extends UserError {
   constructor(readonly output: string) {
-    super("the Job has failed", { why: output });
+    super("the Job failed", { why: output });
   }
 }
 

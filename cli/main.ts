@@ -1,17 +1,17 @@
 import { messageOf, UserError } from "../components/error";
-import { Interrupted, runOneOf, UsageError } from "./command";
-import { genestack } from "./commands";
+import { exitCodes, Interrupted, UsageError } from "./command";
+import { createProgram } from "./commands";
+import { paint } from "./output";
 
-/** 0: done; 1: it found mistakes, or something is wrong; 2: it was not called correctly; 130: interrupted. */
 async function main(args: string[]): Promise<void> {
   try {
-    process.exitCode = await runOneOf("genestack", genestack, args);
+    process.exitCode = await createProgram().run(args);
   } catch (thrown) {
-    const known = thrown instanceof UserError;
-    console.error(
-      `error: ${known ? thrown.message : thrown instanceof Error ? thrown.stack : messageOf(thrown)}`,
-    );
-    process.exitCode = thrown instanceof Interrupted ? 130 : thrown instanceof UsageError ? 2 : 1;
+    const isBug = thrown instanceof Error && !(thrown instanceof UserError);
+    console.error(`${paint("red", "error:", process.stderr)} ${isBug ? thrown.stack : messageOf(thrown)}`);
+    const outcome =
+      thrown instanceof Interrupted ? "interrupted" : thrown instanceof UsageError ? "usage" : "failure";
+    process.exitCode = exitCodes[outcome].code;
   }
 }
 

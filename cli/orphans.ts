@@ -1,33 +1,30 @@
 import { messageOf } from "../components/error";
-import { type Command, parse, UsageError } from "./command";
+import { type JsonOption, UsageError } from "./command";
 import { type Findings, findOrphans, type Orphan } from "./orphans/find";
+import { printJson, withLogOnStderr, withProgress } from "./output";
 import { confirm, requireTerminal } from "./update/prompt";
 
-export const orphans: Command = {
-  summary: "list or remove instances, volumes and images that a restore left without a database record",
-  help: `usage: genestack orphans [--remove [--yes]]
-  Compares the compute nodes and stores of the cluster in KUBECONFIG with the databases of Nova, Cinder and Glance.
-  --remove  delete the orphans and their data, except those listed as kept
-  --yes     do not ask`,
-  run: async (args) => {
-    const { values, positionals } = parse(args, {
-      remove: { type: "boolean", default: false },
-      yes: { type: "boolean", default: false },
-    });
-    if (positionals.length > 0)
-      throw new UsageError(`unexpected argument "${positionals[0]}"`, { remedy: "genestack orphans --help" });
-    if (values.yes && !values.remove)
-      throw new UsageError("--yes has no effect without --remove", { remedy: "add --remove" });
-    if (values.remove) return removeOrphans(values.yes);
-    printWithHint(await findOrphans());
+export async function orphans(options: JsonOption & { remove?: boolean; yes?: boolean }): Promise<number> {
+  if (options.yes && !options.remove)
+    throw new UsageError("--yes has no effect without --remove", { remedy: "add --remove" });
+  const findings = await search();
+  if (!options.remove) {
+    if (options.json) printJson(findings);
+    else printWithHint(findings);
     return 0;
-  },
-};
+  }
+  const remove = (): Promise<Orphan[]> => removeOrphans(findings, options.yes);
+  const removed = await (options.json ? withLogOnStderr(remove) : remove());
+  if (options.json) printJson({ ...findings, removed });
+  return removed.length === removable(findings).length ? 0 : 1;
+}
+
+const search = (): Promise<Findings> => withProgress("Looking for orphans", findOrphans);
 
 /** Lists the orphans after a restore. Never throws: the restore itself has succeeded. */
 export async function printOrphans(): Promise<void> {
   try {
-    printWithHint(await findOrphans());
+    printWithHint(await search());
   } catch (error) {
     console.error(`Cannot list orphans: ${messageOf(error)}\nRun \`genestack orphans\` later.`);
   }
@@ -48,28 +45,28 @@ function printWithHint(findings: Findings): void {
   if (removable(findings).length > 0) console.log("To delete them, run `genestack orphans --remove`.");
 }
 
-async function removeOrphans(yes: boolean): Promise<number> {
-  const findings = await findOrphans();
+/** Returns those that it has removed. */
+async function removeOrphans(findings: Findings, yes = false): Promise<Orphan[]> {
   print(findings);
   const listed = removable(findings).map(describe);
-  if (listed.length === 0) return 0;
+  if (listed.length === 0) return [];
   console.log(
     `Orphans to delete: ${listed.length}. Instances are powered off. No backup contains their data.`,
   );
   if (!yes) {
     requireTerminal("pass --yes");
-    if (!(await confirm("Delete them?"))) return 1;
+    if (!(await confirm("Delete them?"))) return [];
   }
   // The prompt may have been open for long.
-  const current = removable(await findOrphans());
-  let code = 0;
+  const current = removable(await search());
+  const removed: Orphan[] = [];
   for (const name of listed) {
     const orphan = current.find((one) => describe(one) === name);
     await orphan?.remove();
     console.log(
       orphan ? `Removed ${name}` : `Skipped ${name}: its state changed. Run \`genestack orphans\` again.`,
     );
-    if (!orphan) code = 1;
+    if (orphan) removed.push(orphan);
   }
-  return code;
+  return removed;
 }

@@ -1,5 +1,6 @@
 import { UserError } from "../components/error";
 import { type CronJob, findCronJob, JobFailed, type PodSpec, runJob } from "./jobs";
+import { withProgress } from "./output";
 
 /* Restore points are known to the pods that make them: what is asked about them here is asked in a Job like theirs. */
 
@@ -32,8 +33,8 @@ export const findSchedule = (name: "points" | "drill" = "points"): Promise<CronJ
   findCronJob(`backup-${name}`);
 
 export const noBackups = (): UserError =>
-  new UserError("the cluster has no cloud that makes restore points", {
-    remedy: "run `pulumi up`, which makes what they need",
+  new UserError("the cluster has no cloud with backups", {
+    remedy: "check KUBECONFIG, or run `pulumi up` to deploy them",
   });
 
 /** Makes a restore point now, and returns what is said about it. */
@@ -49,12 +50,15 @@ export const tryRestorePoint = (schedule: CronJob): Promise<string> => runJob(sc
 
 /** All restore points, the newest first. */
 export async function restorePoints(schedule: CronJob): Promise<Listed[]> {
-  const output = await runJob(schedule, (pod) => {
+  const asLister = (pod: PodSpec): void => {
     const [container] = pod.containers;
     const [python, program] = container.command;
     container.command = [python!, program!, "list"];
     delete pod.initContainers;
-  }).catch(partialList);
+  };
+  const output = await withProgress("Listing the backups", () => runJob(schedule, asLister)).catch(
+    partialList,
+  );
   return output
     .split("\n")
     .filter(isEntry)
@@ -78,7 +82,9 @@ function partialList(error: unknown): string {
 export async function lossSince(schedule: CronJob, moment: string, services?: string[]): Promise<string> {
   const where = services ? ` in the databases of ${services.join(", ")}` : "";
   const loss = `All changes${where} after ${moment} will be lost. A backup is taken first.`;
-  const rows = await runJob(schedule, asReader("count-rows.sh", moment)).catch(() => undefined);
+  const rows = await withProgress("Counting new rows", () =>
+    runJob(schedule, asReader("count-rows.sh", moment)),
+  ).catch(() => undefined);
   // The programs of a cloud that another commit has made may not know.
   if (rows === undefined) return loss;
   const counts = rows

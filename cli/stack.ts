@@ -5,9 +5,6 @@ import { project } from "../local/paths";
 import { attempt } from "../local/run";
 import { UsageError } from "./command";
 
-/** For `parse`; `chooseStack` supplies the default. */
-export const stackOption = { stack: { type: "string" } } as const;
-
 /** The Pulumi project: the checkout, unless the current folder is another copy of it or this runs from a package. */
 export function stackFolder(): string {
   const isProject =
@@ -24,7 +21,7 @@ export function stackFile(stack: string): string {
   const stacks = readdirSync(stackFolder()).flatMap((file) => /^Pulumi\.(.+)\.yaml$/.exec(file)?.[1] ?? []);
   if (stacks.includes(name)) return join(stackFolder(), `Pulumi.${name}.yaml`);
   const others = stacks.length > 0 ? `one of ${stacks.join(", ")}, or ` : "";
-  throw new UsageError(`there is no stack "${name}"${didYouMean(name, stacks)}`, {
+  throw new UsageError(`stack "${name}" has no stack file${didYouMean(name, stacks)}`, {
     remedy: `${others}write Pulumi.${name}.yaml`,
   });
 }

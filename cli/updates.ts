@@ -45,7 +45,7 @@ export async function readUpdates(stack: string, folder: string): Promise<Update
 /** The same as Pulumi has them. */
 export async function readRecords(stack: string, folder: string): Promise<PulumiUpdate[]> {
   if ((await attempt("sh", ["-c", "command -v pulumi"])).code !== 0)
-    throw new UserError("there is no pulumi on PATH, whose history this is", {
+    throw new UserError("pulumi is not on PATH", {
       remedy: ". .genestack/env, or install it: https://www.pulumi.com/docs/install",
     });
   // All of them: by default it gives the last ten, and each update would have another number after the next one.

@@ -6,7 +6,7 @@ export class UserError extends Error {
 
   constructor(what: string, detail: { why?: string; remedy?: string } = {}) {
     const why = detail.why ? `: ${detail.why}` : "";
-    const remedy = detail.remedy ? `\n  remedy: ${detail.remedy}` : "";
+    const remedy = detail.remedy ? `\n  fix: ${detail.remedy}` : "";
     super(`${what}${why}${remedy}`);
   }
 }

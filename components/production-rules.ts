@@ -30,7 +30,7 @@ const agents =
 const privileged: ProductionRule["check"] = (object) =>
   containersOf(object).some(({ securityContext }) => securityContext?.privileged) &&
   !agents.test(object.metadata.name) &&
-  "has a privileged container; remedy: take the patch away, or name it under `allowed` in --policy-pack-config";
+  "has a privileged container; fix: remove the patch, or list it under `allowed` in --policy-pack-config";
 
 /** MariaDB, RabbitMQ with and without TLS, memcached, Valkey and its sentinels, OVN's databases. */
 const dataPorts = [3306, 5671, 5672, 11211, 6379, 26379, 6641, 6642];
@@ -51,18 +51,18 @@ const exposed: ProductionRule["check"] = (object) =>
   dataServicesOf(object).some(
     ({ type = "ClusterIP", externalIPs = [] } = {}) => type !== "ClusterIP" || externalIPs.length > 0,
   ) &&
-  "can be reached from outside the cluster; remedy: a Service of type ClusterIP, and kubectl port-forward for people";
+  "is reachable from outside the cluster; fix: use a Service of type ClusterIP, and kubectl port-forward for manual access";
 
 const disposable: ProductionRule["check"] = ({ kind, spec }) =>
   ((kind === "Database" && spec.cleanupPolicy !== "Skip") ||
     (kind === "Vhost" && spec.deletionPolicy !== "retain")) &&
-  "would lose its data with its declaration; remedy: genestack:retainData: true";
+  "would lose its data when it is removed from the stack; fix: genestack:retainData: true";
 
 const withoutQuorum: ProductionRule["check"] = ({ kind, metadata, spec }) => {
   if (kind === "Vhost")
     return (
       spec.defaultQueueType !== "quorum" &&
-      "makes queues that go with their broker; remedy: defaultQueueType: quorum"
+      "creates queues that are not replicated; fix: defaultQueueType: quorum"
     );
   const votes =
     kind === "MariaDB" ||
@@ -71,7 +71,7 @@ const withoutQuorum: ProductionRule["check"] = ({ kind, metadata, spec }) => {
   return (
     votes &&
     (spec.replicas < 3 || spec.replicas % 2 === 0) &&
-    `has replicas: ${spec.replicas}; remedy: 3, 5 or 7`
+    `has replicas: ${spec.replicas}; fix: 3, 5 or 7`
   );
 };
 
@@ -81,27 +81,27 @@ export const makesRestorePoints = ({ kind, metadata }: KubeObject): boolean =>
 const suspended: ProductionRule["check"] = (object) =>
   makesRestorePoints(object) &&
   object.spec.suspend === true &&
-  "is suspended; remedy: take the patch out of genestack:backup";
+  "is suspended; fix: remove the patch from genestack:backup";
 
 export const productionRules: Record<string, ProductionRule> = {
   "no-privileged-pods": {
-    description: "Only the agents that work on their nodes are privileged.",
+    description: "Only node agents are privileged.",
     check: privileged,
   },
   "no-public-databases": {
-    description: "Databases, queues and caches are reached from inside the cluster only.",
+    description: "Databases, queues and caches are reachable only from inside the cluster.",
     check: exposed,
   },
   "retain-data": {
-    description: "Databases and virtual hosts outlive their declaration.",
+    description: "Databases and vhosts are retained when they are removed from the stack.",
     check: disposable,
   },
   quorum: {
-    description: "Servers that vote keep a majority without one of them, and queues are replicated.",
+    description: "Clustered services keep a quorum after losing one replica, and queues are replicated.",
     check: withoutQuorum,
   },
   "restore-points": {
-    description: "The schedule of restore points is not suspended.",
+    description: "Scheduled backups are not suspended.",
     check: suspended,
   },
 };

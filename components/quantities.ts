@@ -8,6 +8,4 @@ export const size = z.string().regex(/^[1-9][0-9]*(Mi|Gi|Ti)$/, "a size such as 
 /** Of bytes, in any unit. */
 export const anySize = z.string().regex(/^\d+(\.\d+)?([KMGTPE]i|[kMGTPE])?$/, "a size such as 20Gi");
 
-export const processors = z
-  .string()
-  .regex(/^\d+(\.\d+)?m?$/, "a number of processors such as 2, 0.5 or 500m");
+export const processors = z.string().regex(/^\d+(\.\d+)?m?$/, "a CPU quantity such as 2, 0.5 or 500m");

@@ -14,7 +14,7 @@ export const subnet = (longest: number) =>
   z.string().refine((text) => {
     const { first, size } = rangeOf(text);
     return z.cidrv4().safeParse(text).success && first % size === 0 && size >= 2 ** (32 - longest);
-  }, `an IPv4 subnet such as 10.1.0.0/20, /${longest} or larger, written with its first address`);
+  }, `an IPv4 network address with a prefix of /${longest} or shorter, such as 10.1.0.0/20`);
 
 /** The address at a place in a subnet; negative places count from its end. */
 export function addressAt(subnet: string, place: number): string {

@@ -114,6 +114,6 @@ export function explainFullDisk(error: unknown, what: string): unknown {
   if (!/ENOSPC|no space left on device/i.test(messageOf(error))) return error;
   return new UserError(`${what}: the disk is full`, {
     why: messageOf(error),
-    remedy: "free some space and run the same command again: what is done stays done",
+    remedy: "free some space and run the command again; it resumes where it stopped",
   });
 }

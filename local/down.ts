@@ -26,7 +26,7 @@ function keepOtherState(): void {
   const kept = /^(pulumi-state-current|passphrase|salts|salt-.*)$/;
   for (const entry of readdirSync(state))
     if (!kept.test(entry)) rmSync(join(state, entry), { recursive: true, force: true });
-  console.log(`  kept in ${state}: the state of the cluster that CLUSTER=current stands for`);
+  console.log(`  kept in ${state}: the Pulumi state for CLUSTER=current`);
 }
 
 /** As `destroy`, and deletes the caches, which serve every checkout. */

@@ -19,7 +19,7 @@ export async function withEmptyCluster<T>(work: () => Promise<T>): Promise<T> {
 
 async function setAside(): Promise<void> {
   if (existsSync(aside))
-    throw new UserError(`${aside} holds the data of a cluster that an earlier bench or test set aside`, {
+    throw new UserError(`${aside} holds the data of a cluster that an earlier benchmark or test set aside`, {
       remedy: `make destroy && mv ${aside} ${state}`,
     });
   await down();
@@ -31,5 +31,5 @@ async function bringBack(): Promise<void> {
   await destroyCluster();
   renameSync(aside, state);
   await prepareTools();
-  console.log("  the cluster that was there is as it was, and stopped; make up starts it");
+  console.log("  your previous cluster is back, and stopped; make up starts it");
 }

@@ -75,7 +75,7 @@ export function kubeconfigOf(cluster: Cluster): string {
   const file = process.env.KUBECONFIG;
   if (!file || !existsSync(file))
     throw new UserError("CLUSTER=current needs a cluster", {
-      why: file ? `KUBECONFIG names ${file}, which does not exist` : "KUBECONFIG is not set",
+      why: file ? `KUBECONFIG points to ${file}, which does not exist` : "KUBECONFIG is not set",
       remedy: "export KUBECONFIG=<file>",
     });
   return file;

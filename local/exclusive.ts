@@ -20,13 +20,13 @@ export async function exclusively<T>(command: string, work: () => Promise<T>): P
     if ((error as NodeJS.ErrnoException).code !== "EEXIST")
       throw new UserError(`cannot write ${file}`, {
         why: messageOf(error),
-        remedy: "run it as root, with some disk free",
+        remedy: "run it as root, and check the free disk space",
       });
     const owner = livingProcess(file);
     if (owner)
       throw new UserError(`\`${commandIn(file)}\` is running in this checkout`, {
         why: `process ${owner.pid}`,
-        remedy: "wait for it, or end it",
+        remedy: "wait for it, or stop it",
       });
     writeFileSync(file, own);
   }

@@ -35,16 +35,16 @@ async function nameServers(env: Record<string, string>): Promise<void> {
   const { code, stdout, stderr } = await attempt("openstack", list, { env, timeout: 300 });
   if (code !== 0) {
     const [why] = stderr.trim().split("\n").slice(-1);
-    console.log(
-      `  the cloud does not name its servers (${why}); those that it has are in state ERROR from now on`,
-    );
+    console.log(`  cannot list the instances (${why}); any existing ones will be in state ERROR`);
     return;
   }
   const servers = JSON.parse(stdout) as { ID: string; Name: string }[];
   if (servers.length === 0) return;
-  console.log("  these servers were rows in Nova's database, and are in state ERROR from now on:");
+  console.log("  these instances of the fake driver will be in state ERROR:");
   for (const { ID, Name } of servers) console.log(`    ${ID} ${Name}`);
-  console.log("  `openstack server rebuild --image IMAGE ID` makes a real one, with the same addresses");
+  console.log(
+    "  `openstack server rebuild --image IMAGE ID` turns one into a real instance with the same IP addresses",
+  );
 }
 
 /** nova.virt.fake.PredictableNodeUUIDDriver. */

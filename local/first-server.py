@@ -38,7 +38,7 @@ def make_group(cloud: openstack.connection.Connection) -> None:
     own = {"name": "pings", "project_id": cloud.current_project_id}
     if next(cloud.network.security_groups(**own), None):
         return
-    group = cloud.network.create_security_group(description="Lets pings and SSH in", **own)
+    group = cloud.network.create_security_group(description="Allows ICMP and SSH", **own)
     rule = {"security_group_id": group.id, "direction": "ingress", "ether_type": "IPv4"}
     cloud.network.create_security_group_rule(protocol="icmp", **rule)
     cloud.network.create_security_group_rule(protocol="tcp", port_range_min=22, port_range_max=22, **rule)

@@ -13,8 +13,8 @@ export const hasServers = (settings: Settings): boolean =>
 /** How this machine runs them, in one line. */
 export const howServersRun = (): string =>
   virtualises()
-    ? "servers run with KVM"
-    : "servers are emulated, which is slow: the processors of this machine do not virtualise";
+    ? "instances run with KVM"
+    : "instances are emulated, which is slow: this machine has no hardware virtualization";
 
 /**
  * Makes what a server needs that the machine itself can reach.

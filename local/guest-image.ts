@@ -17,7 +17,7 @@ const packages = [
 /** A small disk for servers, raw: it boots in a few seconds, even emulated, and says what it finds. Made of Debian's packages. */
 export async function guestImage(): Promise<string> {
   const hash = hashOf({ paths: [sources, __filename] });
-  const folder = await cached("guest", hash, "build the guest's image", makeImage);
+  const folder = await cached("guest", hash, "build the guest image", makeImage);
   return join(folder, "disk.img");
 }
 

@@ -63,7 +63,7 @@ async function filesSince(changes: string): Promise<string[]> {
     { cwd: project },
   );
   if (code !== 0)
-    throw new UserError("git does not say which files are new", {
+    throw new UserError("git cannot list the new files", {
       why: stderr.trim(),
       remedy: "clone the project with its history: git fetch --unshallow",
     });

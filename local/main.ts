@@ -9,6 +9,7 @@ import { destroy, distclean, down } from "./down";
 import { load } from "./load";
 import { loadOptions } from "./load/options";
 import { maximumNodes } from "./node/node";
+import { writeReference } from "./reference";
 import { interruptChildren } from "./run";
 import { status } from "./status";
 import { testCloud } from "./tempest";
@@ -17,7 +18,7 @@ import { prepareTools, up, type UpOptions } from "./up";
 
 const usage = `usage: node --import tsx local/main.ts COMMAND
   up [--stack aio|base] [--cluster local|current] [--nodes 1..${maximumNodes}] [--cluster-domain DOMAIN]
-  down | destroy | distclean | status | tools | charts
+  down | destroy | distclean | status | tools | charts | reference
   bench [--stack aio|base]
   test [lint|unit|services|golden|plugins|catalogue|conformance|e2e|clusters|drills|ha ...]
   test-all
@@ -33,6 +34,7 @@ const commands: Record<string, (args: string[]) => unknown> = {
   status,
   tools: () => prepareTools(),
   charts: vendorCharts,
+  reference: writeReference,
   test: (args) => test(args, process.env.TESTS?.match(/\S+/g) ?? [], minutesOf(process.env.MINUTES)),
   "test-all": () => testAll(process.env.PART || undefined, minutesOf(process.env.MINUTES)),
   tempest: (args) => testCloud(args.flatMap((arg) => arg.split(" ").filter(Boolean))),
@@ -48,7 +50,7 @@ const commands: Record<string, (args: string[]) => unknown> = {
 function stackOf(args: string[]): string {
   const { values } = parseArgs({ args, options: { stack: { type: "string", default: "aio" } } });
   if (Object.hasOwn(footprints, values.stack)) return values.stack;
-  throw new UserError(`there is no bench of "${values.stack}"`, { remedy: "STACK=aio or STACK=base" });
+  throw new UserError(`stack "${values.stack}" has no benchmark`, { remedy: "STACK=aio or STACK=base" });
 }
 
 /** Minutes after which no further test begins; empty for no end. */
@@ -79,7 +81,7 @@ function upOptions(args: string[]): UpOptions {
     });
   if (nodes === undefined) return { stack, cluster, clusterDomain };
   if (cluster !== "local")
-    throw new UserError("NODES is for the local cluster", { remedy: "leave NODES or CLUSTER out" });
+    throw new UserError("NODES is for the local cluster", { remedy: "omit NODES or CLUSTER" });
   if (!/^\d$/.test(nodes) || Number(nodes) < 1 || Number(nodes) > maximumNodes)
     throw new UserError(`NODES=${nodes}`, { remedy: `a number from 1 to ${maximumNodes}` });
   return { stack, cluster, clusterDomain, nodes: Number(nodes) };
@@ -107,7 +109,7 @@ let interrupted = false;
 function interrupt(): void {
   if (interrupted || !interruptChildren()) process.exit(130);
   interrupted = true;
-  console.log("\n  interrupted: what has begun is finished first; interrupt again to stop at once");
+  console.log("\n  interrupted: waiting for running steps to finish; interrupt again to stop immediately");
 }
 
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, interrupt);

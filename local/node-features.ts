@@ -36,11 +36,11 @@ export async function refuseUnmetNeeds(needs: NodeNeed[], has = checks): Promise
   const answers = await Promise.all(needs.map(async (need) => ({ need, met: await has[need.feature]() })));
   const unmet = answers.filter(({ met }) => !met).map(({ need }) => need);
   if (unmet.length === 0) return;
-  throw new UserError("this machine cannot carry what the stack's configuration chooses", {
+  throw new UserError("this machine does not support the stack's settings", {
     why: unmet
       .map(
         ({ feature, setting, remedy }) =>
-          `\n  - ${setting} needs ${feature}, which is not here; remedy: ${remedy}`,
+          `\n  - ${setting} needs ${feature}, which is missing; fix: ${remedy}`,
       )
       .join(""),
   });
@@ -54,10 +54,10 @@ export function refuseOwnLibvirt(processes = "/proc"): void {
     .find((name) => name === "libvirtd" || name === "virtqemud");
   if (!found) return;
   throw new UserError(`this machine runs ${found}`, {
-    why: "it would take the cloud's servers for its own",
+    why: "it would manage the cloud's instances as its own",
     remedy:
       `systemctl disable --now ${found}.service ${found}.socket; ` +
-      "or set genestack:nova: { compute: { driver: fake } }, for servers that exist in Nova's books only",
+      "or set genestack:nova: { compute: { driver: fake } }, which runs no real instances",
   });
 }
 

@@ -31,7 +31,7 @@ export async function preflight(nodes: Node[]): Promise<void> {
     ...(nodes.length > 0 && !clusterIsThere() && !otherCheckout() ? await addresses() : []),
   ];
   if (problems.length === 0) return;
-  throw new UserError("this machine lacks what is needed", {
+  throw new UserError("this machine does not meet the requirements", {
     why: problems.map(({ what, remedy }) => `\n  - ${what}; ${remedy}`).join(""),
   });
 }
@@ -45,8 +45,8 @@ function system(): Problem[] {
     });
   if (!existsSync("/usr/bin/apt-get"))
     problems.push({
-      what: "there is no apt",
-      remedy: "use Debian 12, or Pulumi itself on a cluster of your own",
+      what: "apt is not installed",
+      remedy: "use Debian 12, or run Pulumi directly against your own cluster",
     });
   return problems;
 }
@@ -58,7 +58,7 @@ function forNodes(nodes: Node[]): Problem[] {
   const other = otherCheckout();
   if (other)
     problems.push({
-      what: `the cluster of another checkout runs: ${other}`,
+      what: `the cluster of another checkout is running: ${other}`,
       remedy: `make -C ${other} down`,
     });
   // A further node is a kubelet, a kube-proxy and a containerd more, and a pod more of every DaemonSet.
@@ -90,7 +90,7 @@ async function goProxy(): Promise<Problem[]> {
   const said = probe.stderr.trim().split("\n").pop();
   return [
     {
-      what: `Go's module proxy does not answer (${said})`,
+      what: `the Go module proxy does not respond (${said})`,
       remedy: "check the network and GOPROXY (go env GOPROXY)",
     },
   ];
@@ -113,7 +113,7 @@ function room(nodes: Node[]): Problem[] {
     if (free >= gib) return [];
     return {
       what: `${free.toFixed(1)} GiB of disk are free at ${path}, ${gib} are needed`,
-      remedy: "free some",
+      remedy: "free some disk space",
     };
   });
 }
@@ -127,7 +127,7 @@ async function addresses(): Promise<Problem[]> {
   for (const line of links.split("\n"))
     if (line.includes(" 172.30.0.") && !line.includes(network.bridge))
       problems.push({
-        what: `${network.nodes} is taken by interface ${line.split(/\s+/)[1]}`,
+        what: `${network.nodes} is in use by interface ${line.split(/\s+/)[1]}`,
         remedy: "take that interface down",
       });
   for (const [port, user] of [
@@ -141,7 +141,7 @@ async function addresses(): Promise<Problem[]> {
     if (await answers(port))
       problems.push({
         what: `port ${port} (${user}) is taken`,
-        remedy: `end what listens there: ss -tlnp 'sport = :${port}'`,
+        remedy: `stop the process that listens on it: ss -tlnp 'sport = :${port}'`,
       });
   return problems;
 }

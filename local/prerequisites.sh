@@ -24,7 +24,7 @@ done
 [ -z "$missing" ] && exit 0
 
 echo "  install Debian packages:$missing"
-[ "$(id -u)" = 0 ] || { echo "error: only root can install them; remedy: apt-get install$missing" >&2; exit 1; }
+[ "$(id -u)" = 0 ] || { echo "error: only root can install them; fix: apt-get install$missing" >&2; exit 1; }
 export DEBIAN_FRONTEND=noninteractive
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
@@ -34,6 +34,6 @@ policy=/usr/sbin/policy-rc.d
 # shellcheck disable=SC2086
 if ! { apt-get update --quiet && apt-get install --yes --quiet --no-install-recommends $missing; } > "$log" 2>&1; then
   tail -5 "$log" >&2
-  echo "error: Debian packages cannot be installed; remedy: check apt's sources and the network, then run the same command again" >&2
+  echo "error: Debian packages cannot be installed; fix: check apt's sources and the network, then run the same command again" >&2
   exit 1
 fi

@@ -30,7 +30,7 @@ const pulumi = (stack: Stack, args: string[], input?: string) =>
 /** Creates the stack where it does not exist, and mends what a killed run has left: a lock, pending operations. */
 export async function prepareStack(stack: Stack): Promise<void> {
   if (!existsSync(stackFile(stack)))
-    throw new UserError(`there is no stack "${stack.name}"`, {
+    throw new UserError(`stack "${stack.name}" has no stack file`, {
       remedy: `STACK=aio or STACK=base, or write Pulumi.${stack.name}.yaml`,
     });
   await hideSalts();
@@ -42,8 +42,8 @@ export async function prepareStack(stack: Stack): Promise<void> {
     // The states of the local cluster and of another one share the passphrase, and so the salt.
     if (salt && !readFileSync(salts, "utf8").includes(salt))
       throw new UserError(`Pulumi.${stack.name}.yaml belongs to another state`, {
-        why: "it holds the salt of another passphrase than this checkout's",
-        remedy: "take its line `encryptionsalt` away, or use pulumi with the state that it belongs to",
+        why: "its encryption salt is for a different passphrase than this checkout's",
+        remedy: "remove its `encryptionsalt` line, or run pulumi with the state that it belongs to",
       });
     await run("pulumi", ["stack", "init", stack.name, "--non-interactive", "--no-select"], {
       cwd: project,
@@ -116,7 +116,7 @@ async function recover(stack: Stack): Promise<void> {
       if (processId(pid))
         throw new UserError(`pulumi is running on stack ${stack.name}`, {
           why: `process ${pid}`,
-          remedy: "wait for it, or end it",
+          remedy: "wait for it, or stop it",
         });
       await run("pulumi", ["cancel", "--yes", stack.name], { cwd: project, env: stack.env });
     }
@@ -199,14 +199,14 @@ export async function updateStack(stack: Stack, isTrial = false): Promise<void> 
     return rmSync(interrupted(stack), { force: true });
   }
   if (withoutImage)
-    throw new UserError(`pulumi up --stack ${stack.name} was ended: a pod has no image`, {
+    throw new UserError(`pulumi up --stack ${stack.name} was stopped: a pod cannot pull its image`, {
       why: withoutImage,
-      remedy: "mend the image's name, the registry or the log-in to it, and run make up again",
+      remedy: "fix the image name, the registry or its credentials, and run make up again",
     });
   const errors = errorsIn(result.stdout) || result.stderr.trim();
   throw new UserError(`pulumi up --stack ${stack.name} failed`, {
     why: `\n${errors}`,
-    remedy: `mend the cause and run make up again: it goes on where this one stopped; all output is in ${log}`,
+    remedy: `fix the cause and run make up again, which resumes this update; the full output is in ${log}`,
   });
 }
 

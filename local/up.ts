@@ -74,9 +74,10 @@ export function up(options: UpOptions): Promise<Record<string, string>> {
     console.log(`\nThe cloud is up after ${duration(start)}. Its endpoints:`);
     for (const [service, url] of Object.entries(outputs.endpoints as Record<string, string>))
       console.log(`  ${service.padEnd(12)}${url}`);
-    if (existsSync(authorityFile)) console.log(`\nBrowsers want to be told to trust ${authorityFile}.`);
+    if (existsSync(authorityFile))
+      console.log(`\nTo use a browser, import the CA certificate ${authorityFile}.`);
     console.log(`\nTry:\n  . .genestack/env\n  openstack token issue`);
-    if (first.length > 0) console.log(`\nA first server:\n  ${first.join("\n  ")}`);
+    if (first.length > 0) console.log(`\nBoot a first instance:\n  ${first.join("\n  ")}`);
     return env;
   });
 }

@@ -29,16 +29,16 @@ export const policies: Policies = [
   ...objectPolicies,
   {
     name: "backups",
-    description: "Databases are saved on a schedule.",
+    description: "Databases are backed up on a schedule.",
     validateStack: ({ resources }, report) => {
       const objects = objectsOf(resources);
       if (objects.some(({ kind }) => kind === "Database") && !objects.some(makesRestorePoints))
-        report("CronJob backup-points is missing; remedy: take the patch out of genestack:backup");
+        report("CronJob backup-points is missing; fix: remove the patch from genestack:backup");
     },
   },
   {
     name: "image-digests",
-    description: "All nodes run the same image, whatever becomes of its tag.",
+    description: "Images are pinned by digest, so all nodes run the same one.",
     // A new checkout has no digests: they are those of the day on which its owner records them.
     enforcementLevel: "advisory",
     validateStack: ({ resources }, report) => {
@@ -48,7 +48,7 @@ export const policies: Policies = [
         ...(object.spec?.image ? [object.spec.image] : []),
       ]);
       const loose = [...new Set(images)].filter((image) => !image.includes("@sha256:")).sort();
-      if (loose.length > 0) report(`no digest: ${loose.join(", ")}; remedy: genestack images update`);
+      if (loose.length > 0) report(`no digest: ${loose.join(", ")}; fix: genestack images update`);
     },
   },
 ];

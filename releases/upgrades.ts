@@ -19,8 +19,8 @@ export function skippedRelease(
   const between = upgradePath(from, to).slice(0, -1);
   if (between.length === 0) return undefined;
   return {
-    what: `${service} cannot go from ${from} to ${to} in one step`,
-    remedy: `run ${between.join(", then ")} first; \`genestack upgrade ${to}\` lists the steps`,
+    what: `${service} cannot be upgraded from ${from} to ${to} in one step`,
+    remedy: `upgrade to ${between.join(", then ")} first; \`genestack upgrade ${to}\` lists the steps`,
   };
 }
 

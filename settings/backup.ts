@@ -3,7 +3,10 @@ import { backupTarget } from "../components/openstack/backups/target";
 
 const schedule = z
   .string()
-  .regex(/^\s*\S+(\s+\S+){4}\s*$/, "five fields of cron such as 15 1 * * *, for 01:15 UTC every day");
+  .regex(
+    /^\s*\S+(\s+\S+){4}\s*$/,
+    "a cron schedule with five fields, such as 15 1 * * * for 01:15 UTC every day",
+  );
 
 /** Restore points of all databases. */
 export const backup = z.strictObject({
@@ -28,7 +31,7 @@ export const restorable = ["keystone", "glance", "barbican", "heat", "designate"
 /** The data that the cloud is to have, see `genestack restore`. */
 export const restore = z
   .strictObject({
-    point: z.string().regex(pointName, "the name of a restore point such as 20261222T011500Z, or latest"),
+    point: z.string().regex(pointName, "a backup name such as 20261222T011500Z, or latest"),
     /** When it was asked for: the same restore is not done twice. */
     at: z.string().regex(/^\d{8}T\d{6}Z$/, "a time such as 20261222T093000Z"),
     /** Default: all. */

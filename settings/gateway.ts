@@ -8,7 +8,10 @@ import { patches } from "./patches";
 
 const name = z
   .string()
-  .regex(/^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/, "a name of Kubernetes: lower case, digits, dots, dashes");
+  .regex(
+    /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/,
+    "a Kubernetes name: lowercase letters, digits, dots and dashes",
+  );
 
 const acme = z.strictObject({
   server: z.url({ protocol: /^https$/ }).default("https://acme-v02.api.letsencrypt.org/directory"),
@@ -57,7 +60,7 @@ const ownGateway = z
       context.addIssue({
         code: "custom",
         path: [key],
-        message: "left out when class is set: it configures the Envoy Gateway that the stack installs",
+        message: "omitted when class is set: it configures the Envoy Gateway that the stack installs",
       });
   });
 

@@ -16,7 +16,7 @@ const provider = z
   .strictObject({
     bridge: device.refine(
       (name) => name !== "br-int",
-      "another name: br-int is OVN's own bridge; take br-ex",
+      "another name, such as br-ex: br-int is OVN's integration bridge",
     ),
     interface: device.optional(),
     vlans: z
@@ -28,11 +28,11 @@ const provider = z
       .optional(),
     flat: z.boolean().optional(),
     mtu: mtu.optional(),
-    address: z.cidrv4("an address with the length of its network, such as 172.24.4.1/24").optional(),
+    address: z.cidrv4("an IP address with its prefix length, such as 172.24.4.1/24").optional(),
   })
   .refine(
     ({ vlans, flat = true }) => flat || vlans !== undefined,
-    "usable: give it vlans, or leave out flat: false",
+    "flat or have VLANs: set vlans, or remove flat: false",
   );
 
 const providerNetworks = z
@@ -45,7 +45,7 @@ const providerNetworks = z
   .refine((networks) => {
     const bridges = Object.values(networks).map(({ bridge }) => bridge);
     return new Set(bridges).size === bridges.length;
-  }, "networks with a bridge each: name another bridge for the second one");
+  }, "networks with different bridges");
 
 const labels = z.record(z.string().min(1), z.string());
 

@@ -40,23 +40,21 @@ const modules: Partial<Record<VolumeBackend["type"], Feature>> = {
 function volumeNeeds(name: string, type: VolumeBackend["type"]): NodeNeed[] {
   const feature = modules[type];
   const setting = `genestack:cinder.backends.${name}: { type: ${type} }`;
-  return feature
-    ? [{ feature, setting, remedy: "install the kernel's modules, or choose another type" }]
-    : [];
+  return feature ? [{ feature, setting, remedy: "install the kernel modules, or choose another type" }] : [];
 }
 
 const kvm: NodeNeed = {
   feature: "/dev/kvm",
   setting: "genestack:nova.compute: { driver: libvirt, virtType: kvm }",
   remedy:
-    "switch virtualisation on in the firmware, or set virtType: qemu, which is slow, under genestack:nova.compute",
+    "enable hardware virtualization in the firmware, or set virtType: qemu, which is slow, under genestack:nova.compute",
 };
 
 const datapathNeeds: Record<Footprint["network"]["datapath"], NodeNeed> = {
   system: {
     feature: "kernel module openvswitch",
     setting: "genestack:neutron.datapath: system",
-    remedy: "set datapath: userspace under genestack:neutron, or install the kernel's modules",
+    remedy: "set datapath: userspace under genestack:neutron, or install the kernel modules",
   },
   userspace: {
     feature: "/dev/net/tun",

@@ -47,12 +47,12 @@ function read(file: string): Record<string, unknown> {
   } catch (error) {
     throw new UserError(`${file} cannot be read`, {
       why: messageOf(error),
-      remedy: "write it in the form of a stack file; or unset GENESTACK_OVERLAY, where that names it",
+      remedy: "use the format of a stack file; if it is the overlay, you can also unset GENESTACK_OVERLAY",
     });
   }
   const config = isObject(content) ? content.config : undefined;
   if (isObject(config)) return config;
-  throw new UserError(`${file} has no settings`, { remedy: "write them under config, as in a stack file" });
+  throw new UserError(`${file} has no settings`, { remedy: "put them under config, as in a stack file" });
 }
 
 /** A zero in front makes a number octal, and `_` may stand between digits: gopkg.in/yaml.v3, resolve.go. */

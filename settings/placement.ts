@@ -24,11 +24,17 @@ const toleration = z
     effect: z.enum(["NoSchedule", "PreferNoSchedule", "NoExecute"]).optional(),
     tolerationSeconds: z.int().min(0).optional(),
   })
-  .refine((one) => one.key !== undefined || one.operator === "Exists", "given a key, or operator: Exists")
-  .refine((one) => one.operator !== "Exists" || !one.value, "without a value, as its operator is Exists")
+  .refine(
+    (one) => one.key !== undefined || one.operator === "Exists",
+    "a toleration with a key, or with operator: Exists",
+  )
+  .refine(
+    (one) => one.operator !== "Exists" || !one.value,
+    "a toleration without a value, because its operator is Exists",
+  )
   .refine(
     (one) => one.tolerationSeconds === undefined || one.effect === "NoExecute",
-    "of effect NoExecute, as it has tolerationSeconds",
+    "a toleration with effect NoExecute, because it has tolerationSeconds",
   );
 export type Toleration = z.output<typeof toleration>;
 

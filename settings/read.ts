@@ -56,12 +56,12 @@ export function readSettings(
   ];
   if (problems.length > 0)
     throw new UserError(
-      `The stack's configuration has ${problems.length === 1 ? "a mistake" : `${problems.length} mistakes`}`,
+      `The stack's configuration has ${problems.length === 1 ? "an error" : `${problems.length} errors`}`,
       {
         why: `\n  - ${problems.join("\n  - ")}`,
         remedy:
-          "correct Pulumi.<stack>.yaml; Pulumi.yaml describes the keys" +
-          (wrong.length > 0 ? ", and what is right although it is not known here goes under unchecked" : ""),
+          "correct Pulumi.<stack>.yaml; docs/reference/settings.md describes the keys" +
+          (wrong.length > 0 ? ". Set valid options that this project does not know under unchecked" : ""),
       },
     );
   return result.data as Settings;
@@ -119,7 +119,7 @@ const secretRemedy = `set username and password with \`pulumi config set --secre
 function plainSecrets(input: Record<string, unknown>, isSecret: (key: string) => boolean): string[] {
   const key = `genestack:${secretKey}`;
   const isGiven = Object.keys(input[secretKey] ?? {}).length > 0;
-  return isGiven && !isSecret(key) ? [`${key}: stands in plain text; ${secretRemedy}`] : [];
+  return isGiven && !isSecret(key) ? [`${key}: is in plain text; ${secretRemedy}`] : [];
 }
 
 function missingRequirements(services: Settings["services"]): string[] {
@@ -223,7 +223,7 @@ function wrongOptionsOfDomains(input: unknown): string[] {
         `${key}: has no effect with keystone.conf [identity] domain_configurations_from_database; remove one of them`,
       ];
     if (ldap.password !== undefined)
-      return [`${key}.ldap.password: stands in plain text; put it into a Secret, and name that under secret`];
+      return [`${key}.ldap.password: is in plain text; store it in a Secret, and set secret to its name`];
     const findings = checkConfiguration({
       service: "keystone",
       release,
@@ -243,9 +243,7 @@ function wrongProviders({ keystone, services }: Record<string, unknown>): string
   return [
     ...clashes(identityProviders, Object.keys(domains)).map(([name, why]) => `${key}.${name}: ${why}`),
     ...(deployed && !deployed.includes("keystone")
-      ? [
-          `${key}: nobody logs in without keystone, which genestack:services does not list; add it or remove them`,
-        ]
+      ? [`${key}: need keystone, which genestack:services does not list; add it or remove them`]
       : []),
     ...(lacksMethod(config)
       ? [`${key}: need the method openid, which keystone.conf [auth] methods lacks; add it there`]
@@ -262,7 +260,9 @@ function wrongOptionsOfDrivers(input: Record<string, unknown>): string[] {
     const config = { "cinder.conf": { [name]: backend.options } };
     return errorsOf(checkConfiguration({ service: "cinder", release, config, defaults })).map((finding) => {
       // Those of secrets have one.
-      const remedy = finding.remedy && "name it in secretOptions, and the Secret that has it in secret";
+      const remedy =
+        finding.remedy &&
+        "store it in a Secret, set secret to its name, and list the option in secretOptions";
       return `genestack:cinder.backends.${name}.options: ${findingText({ ...finding, remedy })}`;
     });
   });
@@ -284,7 +284,7 @@ function explain(issue: z.core.$ZodIssue, input: unknown): string[] {
     input,
   );
   if (issue.path[0] === secretKey && issue.code !== "unrecognized_keys")
-    return [`${key}: is not a user's name and password as texts; ${secretRemedy}`];
+    return [`${key}: must have a username and a password, both strings; ${secretRemedy}`];
   const shown = value === undefined ? "is missing" : `is ${JSON.stringify(value)}`;
   switch (issue.code) {
     case "unrecognized_keys":
@@ -305,7 +305,7 @@ function explain(issue: z.core.$ZodIssue, input: unknown): string[] {
       const inner = issue.errors.flat().filter((one) => one.path.length > 0);
       if (inner.length > 0)
         return inner.flatMap((one) => explain({ ...one, path: [...issue.path, ...one.path] }, input));
-      return [`${key}: ${shown}, which is of none of the types that are allowed here`];
+      return [`${key}: ${shown}, which matches none of the allowed types`];
     }
     case "invalid_key":
       return issue.issues.map(({ message }) => `${key}: its name must be ${message}`);

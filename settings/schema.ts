@@ -74,7 +74,7 @@ const hostName = z
       isIPv4(text) ||
       (text.length <= 253 &&
         /^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/.test(text)),
-    "a host name in lower case such as cloud.example.org, or an IPv4 address",
+    "a lowercase hostname such as cloud.example.org, or an IPv4 address",
   );
 
 /** Lists and dicts, of which some hold others: [pci] alias is a list of dicts. */
@@ -85,7 +85,7 @@ const fileName = z
   .string()
   .refine(
     (name) => !isPolicyFile(name),
-    "that of a file with groups of options; rules on who may do what stand under policies, beside config",
+    "that of a configuration file; set policies under policies, next to config",
   );
 const configuration = z.record(fileName, z.record(z.string(), z.record(z.string(), optionValue)));
 const quantities = z.strictObject({ cpu: processors.optional(), memory: size.optional() });
@@ -109,7 +109,7 @@ const service = z.strictObject({
   /** Bounds of the horizontal autoscaler. */
   replicas: z
     .strictObject({ min: z.int().min(1), max: z.int().min(1) })
-    .refine(({ min, max }) => min <= max, "min must not exceed max")
+    .refine(({ min, max }) => min <= max, "a range whose min does not exceed max")
     .optional(),
   /** Configuration file -> group -> option -> value, merged over the defaults. */
   config: configuration.optional(),
@@ -124,16 +124,14 @@ const service = z.strictObject({
 
 /** Private addresses of web servers that users may name: others are for the cloud itself. */
 const webServers = z
-  .array(
-    z.string().refine(isCidr, "a range of addresses such as 10.1.2.0/24, or 10.1.2.3/32 for a single one"),
-  )
+  .array(z.string().refine(isCidr, "a CIDR such as 10.1.2.0/24, or 10.1.2.3/32 for a single address"))
   .optional();
 
 /** Compute nodes with settings of their own. */
 const computeGroup = z.strictObject({
   label: z
     .record(z.string(), z.string())
-    .refine((labels) => Object.keys(labels).length === 1, "one label, such as { processors: pinned }"),
+    .refine((labels) => Object.keys(labels).length === 1, "one label, such as { cpus: pinned }"),
   config: configuration.optional(),
 });
 
@@ -209,7 +207,7 @@ export const schema = z.strictObject({
       enabled: z.boolean().default(false),
       retention: z
         .string()
-        .regex(/^[1-9]\d*[hdwy]$/, "a time such as 48h, 15d, 8w or 1y")
+        .regex(/^[1-9]\d*[hdwy]$/, "a duration such as 48h, 15d, 8w or 1y")
         .default("15d"),
       storage: z.strictObject({ size: size.default("20Gi") }).prefault({}),
       operator: z.strictObject({ install: z.boolean().default(true), patches }).prefault({}),
@@ -271,7 +269,7 @@ export const schema = z.strictObject({
           servers: z
             .int()
             .min(1)
-            .refine((count) => count % 2 === 1, "1, or an odd number of servers that vote: 3, 5")
+            .refine((count) => count % 2 === 1, "an odd number, for a quorum: 1, 3 or 5")
             .optional(),
           storage: storage.optional(),
           patches,

@@ -27,8 +27,10 @@ export function readTextFile(path: string): TextFile {
   const text = decode(content, mark?.encoding ?? "utf-8");
   // No text has zero bytes, though UTF-8 may.
   if (text !== undefined && !text.includes("\0")) return { text, byteOrderMark: mark !== undefined };
-  throw new UserError(`${path} is no text in UTF-8`, {
-    why: mark ? `it begins as ${mark.encoding.toUpperCase()}, and goes on otherwise` : whatElse(content),
+  throw new UserError(`${path} is not UTF-8 text`, {
+    why: mark
+      ? `it has a ${mark.encoding.toUpperCase()} byte-order mark, but other content`
+      : whatElse(content),
     remedy: "save it as UTF-8",
   });
 }
@@ -51,8 +53,8 @@ function decode(content: Buffer, encoding: string): string | undefined {
 
 function whatElse(content: Buffer): string {
   if (content.includes(0))
-    return "it has zero bytes, as binary files do, and UTF-16 without a byte-order mark";
+    return "it contains NUL bytes, like a binary file or UTF-16 without a byte-order mark";
   // A letter such as ü in the form of a code page.
   const lines = content.toString("utf8").split("\n");
-  return `line ${lines.findIndex((line) => line.includes("\uFFFD")) + 1} has other bytes`;
+  return `line ${lines.findIndex((line) => line.includes("\uFFFD")) + 1} has invalid bytes`;
 }

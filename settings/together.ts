@@ -16,22 +16,23 @@ export function checkTogether(settings: Settings, footprint: Footprint): void {
 
 function checkGateway({ gateway, domain }: Settings): void {
   if (gateway && isIPv4(domain))
-    throw new UserError("genestack:gateway leads to names, and genestack:domain is an address", {
-      remedy: "set a domain such as cloud.example.org; or remove the gateway, for the ports of the nodes",
+    throw new UserError("genestack:gateway routes by hostname, but genestack:domain is an IP address", {
+      remedy: "set a domain such as cloud.example.org, or remove the gateway to use NodePorts",
     });
 }
 
 function checkInternalTls({ gateway, internalTls, domain }: Settings): void {
   if (internalTls === false) return;
   if (isIPv4(domain))
-    throw new UserError("genestack:internalTls needs names, and genestack:domain is an address", {
-      why: "clients would meet certificates on the ports of the nodes that vouch for Services",
+    throw new UserError("genestack:internalTls needs hostnames, but genestack:domain is an IP address", {
+      why: "clients of the NodePorts would get certificates that are valid only for Service names",
       remedy: "set a domain such as cloud.example.org, and genestack:gateway",
     });
   if (internalTls === true && gateway && "certificate" in gateway && "issuer" in gateway.certificate)
-    throw new UserError("genestack:internalTls would install cert-manager, which the cluster has", {
-      why: "genestack:gateway.certificate names an issuer of it",
-      remedy: "name a ClusterIssuer that may vouch for names of the cluster: internalTls: { issuer: NAME }",
+    throw new UserError("genestack:internalTls would install cert-manager, which the cluster already has", {
+      why: "genestack:gateway.certificate refers to one of its issuers",
+      remedy:
+        "use a ClusterIssuer that can issue certificates for Service names: internalTls: { issuer: NAME }",
     });
 }
 
@@ -40,28 +41,28 @@ function checkVolumes({ services, nova, cinder, ...settings }: Settings, footpri
   const { driver } = nova.compute ?? footprint.compute;
   const files = Object.entries(cinder.backends ?? footprint.volumes).find(([, { type }]) => type === "files");
   if (!files || driver === "fake") return;
-  throw new UserError(`genestack:cinder.backends.${files[0]}: servers cannot have volumes of type files`, {
-    why: `they are on one node, and genestack:nova.compute has driver ${driver} on several`,
-    remedy: "set backends of type rbd, lvm or nfs; or driver: fake, or the footprint aio, for trials",
-  });
+  throw new UserError(
+    `genestack:cinder.backends.${files[0]}: instances cannot attach volumes of type files`,
+    {
+      why: `the files are on one node, but genestack:nova.compute runs the driver ${driver} on several`,
+      remedy: "use backends of type rbd, lvm or nfs; for a trial, use driver: fake or the footprint aio",
+    },
+  );
 }
 
 function checkAmphorae(settings: Settings, footprint: Footprint): void {
   if (!hasAmphorae(settings)) return;
   const { driver } = settings.nova.compute ?? footprint.compute;
   if (!settings.services.includes("nova") || driver === "fake")
-    throw new UserError("genestack:octavia.amphora needs servers that boot", {
+    throw new UserError("genestack:octavia.amphora needs real instances", {
       remedy:
-        "name nova in genestack:services, with compute.driver libvirt; or remove amphora, for OVN's load balancers",
+        "add nova to genestack:services, with compute.driver libvirt; or remove amphora to use OVN's load balancers",
     });
   if (amphoraImageOf(settings) === undefined)
-    throw new UserError(
-      "genestack:octavia.amphora: no public registry has an image with the disk of amphorae",
-      {
-        remedy:
-          "run genestack images push REGISTRY, and set genestack:imageRegistry or genestack:octavia.amphora.image",
-      },
-    );
+    throw new UserError("genestack:octavia.amphora: no public registry has an amphora image", {
+      remedy:
+        "run genestack images push REGISTRY, and set genestack:imageRegistry or genestack:octavia.amphora.image",
+    });
 }
 
 function checkMachineNetwork(
@@ -71,14 +72,14 @@ function checkMachineNetwork(
   if (!services.includes("ironic") || !network) return;
   if (!services.includes("neutron"))
     throw new UserError("genestack:ironic.network needs Neutron", {
-      remedy: "name neutron in genestack:services",
+      remedy: "add neutron to genestack:services",
     });
   const { physicalNetwork, vlan } = network;
   const provider = (neutron.providerNetworks ?? footprint.network.providerNetworks)[physicalNetwork];
   const key = `genestack:neutron.providerNetworks.${physicalNetwork}`;
   if (!provider)
-    throw new UserError(`genestack:ironic.network: there is no physical network "${physicalNetwork}"`, {
-      remedy: `name its bridge and interface in ${key}`,
+    throw new UserError(`genestack:ironic.network: physical network "${physicalNetwork}" is not defined`, {
+      remedy: `set its bridge and interface in ${key}`,
     });
   if (vlan === undefined ? provider.flat === false : provider.vlans === undefined)
     throw new UserError(
@@ -91,7 +92,7 @@ function checkMachineNetwork(
 
 function checkRegistryLogin({ imageRegistry, imageRegistryLogin }: Settings): void {
   if (imageRegistry === "" && imageRegistryLogin.username !== undefined)
-    throw new UserError("genestack:imageRegistryLogin has no registry to log in to", {
-      remedy: "set genestack:imageRegistry, or remove the log-in",
+    throw new UserError("genestack:imageRegistryLogin is set without a registry", {
+      remedy: "set genestack:imageRegistry, or remove the credentials",
     });
 }

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: memcached
-description: memcached servers that clients address one by one
+description: memcached pods that clients address individually
 type: application
 version: 0.1.0
 appVersion: "1.6.38"

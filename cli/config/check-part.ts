@@ -38,7 +38,8 @@ export interface CheckOptions {
   release?: string;
   as?: string;
   unchecked?: string[];
-  "no-secrets"?: boolean;
+  /** False with `--no-secrets`. */
+  secrets?: boolean;
 }
 
 /** A part of what was given, to be checked as one of the service's files. */
@@ -72,7 +73,7 @@ function findingsOf({ subject, file, sections, all, ...part }: Part, options: Ch
   const ofFile = (part.findings ?? []).map((finding) => ({ ...place, ...finding }));
   const content = known.file(file, release);
   if (!content) return ofFile;
-  const checked = { ...fileCheck(known, release, content, all), secretsAllowed: !options["no-secrets"] };
+  const checked = { ...fileCheck(known, release, content, all), secretsAllowed: options.secrets !== false };
   const left = withoutUnchecked(sections, options.unchecked ?? []);
   const rendered = pick(left, (value) => templateOf(value) === undefined);
   return [
@@ -98,7 +99,7 @@ function templates(checked: FileCheck, sections: Section[]): Finding[] {
     [...options].flatMap(([option, value]) => {
       const template = templateOf(value);
       if (template === undefined) return [];
-      const message = `holds the template ${template}: render the file, and check what comes out`;
+      const message = `contains the template ${template}; render the file and check the result`;
       return [finding(checked, { group, option, message })];
     }),
   );
@@ -118,10 +119,10 @@ function misreadByHelm(checked: FileCheck, sections: Section[], asHelm: Section[
       if (!type || !other || !("texts" in value) || !("texts" in other)) return [];
       if (isDeepStrictEqual(translate(type, value.texts), translate(type, other.texts))) return [];
       const secret = isSecret(type, option, value, group);
-      const text = secret ? "another text" : shown(plain(other));
-      const message = `becomes ${text} in the file that helm writes`;
+      const text = secret ? "a different string" : shown(plain(other));
+      const message = `becomes ${text} in the file that Helm renders`;
       const at = { group, option, ...(secret ? {} : { value: shown(plain(value)) }) };
-      return [finding(checked, { ...at, message, remedy: "write it in quotes" })];
+      return [finding(checked, { ...at, message, remedy: "quote the value" })];
     }),
   );
 }
@@ -146,6 +147,6 @@ function withoutUnchecked(sections: Section[], unchecked: string[]): Section[] {
 function nameKey(name: string): string {
   const at = name.lastIndexOf(".");
   if (at < 0)
-    throw new UsageError(`--unchecked ${name} names no group`, { remedy: `--unchecked DEFAULT.${name}` });
+    throw new UsageError(`--unchecked ${name} has no group`, { remedy: `--unchecked DEFAULT.${name}` });
   return `${groupKey(name.slice(0, at))}${name.slice(at)}`;
 }

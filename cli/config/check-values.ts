@@ -11,9 +11,9 @@ export function checkValues(path: string, values: ChartValues, options: CheckOpt
   const service = serviceOfValues(content);
   const name = options.service ?? service;
   if (name === undefined)
-    throw new UsageError(`${path} does not say whose values they are`, { remedy: "--service nova" });
+    throw new UsageError(`cannot tell which service ${path} configures`, { remedy: "--service nova" });
   if (service !== undefined && service !== name)
-    throw new UsageError(`${path} has values of ${service}, not of ${name}`, {
+    throw new UsageError(`${path} has values for ${service}, not for ${name}`, {
       remedy: `--service ${service}`,
     });
   const subject = subjectOf(name, options.release);
@@ -39,7 +39,7 @@ export function checkValues(path: string, values: ChartValues, options: CheckOpt
       options,
     );
   });
-  const note = `${source}: not checked, for these are no options of ${name}: ${others.join(", ")}`;
+  const note = `${source}: skipped, because these are not options of ${name}: ${others.join(", ")}`;
   const unlisted = name === "cinder" ? unlistedBackends(content) : [];
   const findings = unlisted.map((group): PlacedFinding => ({
     severity: "warning",
@@ -47,7 +47,7 @@ export function checkValues(path: string, values: ChartValues, options: CheckOpt
     file: mainFile(subject),
     source,
     group,
-    message: "runs only where [DEFAULT] enabled_backends lists it, here or in another file of values",
+    message: "takes effect only if [DEFAULT] enabled_backends lists it, here or in another values file",
   }));
   return [...checked, { subject, options: 0, findings, notes: others.length > 0 ? [note] : [] }];
 }
@@ -63,5 +63,5 @@ const notRead = (place: Pick<Part, "source" | "subject" | "file">): Part => ({
 
 const ignoredFinding = (name: string) => ({
   severity: "warning" as const,
-  message: `${name} is neither a group nor an option, and openstack-helm leaves it out`,
+  message: `${name} is neither a group nor an option, and openstack-helm ignores it`,
 });

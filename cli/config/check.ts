@@ -2,7 +2,8 @@ import { basename } from "node:path";
 import { errorsOf, type Finding, findingText } from "../../releases/catalogue/finding";
 import type { Ini } from "../../releases/catalogue/ini";
 import { textSections, typedSections } from "../../releases/catalogue/section";
-import { parse, printJson, UsageError } from "../command";
+import { type JsonOption, UsageError } from "../command";
+import { printJson } from "../output";
 import { type Checked, type CheckOptions, checkPart, type Part, type PlacedFinding } from "./check-part";
 import { checkValues } from "./check-values";
 import { fileMeant, mainFile, servicesReading, type Subject, subjectOf } from "./known";
@@ -10,23 +11,13 @@ import { readIni } from "./read-ini";
 import { checkStackFile, isStackFile } from "./stack-file";
 import { readValuesFile, type ValuesFile } from "./values";
 
-export async function check(args: string[]): Promise<number> {
-  const { values, positionals } = parse(args, {
-    service: { type: "string" },
-    release: { type: "string" },
-    as: { type: "string" },
-    unchecked: { type: "string", multiple: true },
-    "no-secrets": { type: "boolean" },
-    json: { type: "boolean" },
-  });
-  if (positionals.length === 0)
-    throw new UsageError("no file is named", { remedy: "genestack config check FILE... --service nova" });
-  const checked = (await Promise.all(positionals.map((path) => checkFile(path, values)))).flat();
+export async function check(paths: string[], options: CheckOptions & JsonOption): Promise<number> {
+  const checked = (await Promise.all(paths.map((path) => checkFile(path, options)))).flat();
   const findings = checked.flatMap((one) => one.findings);
   const notes = checked.flatMap((one) => one.notes);
   const errors = errorsOf(findings).length;
   const warnings = findings.length - errors;
-  if (values.json) printJson({ findings, errors, warnings, notes });
+  if (options.json) printJson({ findings, errors, warnings, notes });
   else console.log([...findings.map(placedText), ...notes, summary(checked, errors, warnings)].join("\n"));
   return errors > 0 ? 1 : 0;
 }
@@ -51,8 +42,8 @@ async function checkFile(path: string, options: CheckOptions): Promise<Checked[]
   if (/\.ya?ml$/i.test(path)) return checkYaml(readValuesFile(path), options);
   const { file, ...subject } = targetOf(path, options);
   if (file.endsWith(".py"))
-    throw new UsageError(`${file} is a program in Python, which is not read here`, {
-      remedy: "give its settings in a stack file, where they are checked",
+    throw new UsageError(`${file} is a Python module, which this command cannot check`, {
+      remedy: "put its settings in a stack file, and check that",
     });
   const ini = readIni(path);
   const sections = textSections(ini);
@@ -89,7 +80,7 @@ function checkOther({ path, first }: ValuesFile, options: CheckOptions): Checked
       options: 0,
       findings: [],
       notes: [
-        `${path}: no options, for conf: is neither at the top, as in values, nor under values, as in a HelmRelease`,
+        `${path}: no options found; conf: is neither at the top level (Helm values) nor under values (HelmRelease)`,
       ],
     };
   const { file, ...subject } = targetOf(path, options);

@@ -1,6 +1,7 @@
 import { didYouMean } from "../../components/nearest";
 import type { ServiceOptions } from "../../releases/catalogue/catalogue";
-import { parse, printJson, UsageError } from "../command";
+import { type JsonOption, UsageError } from "../command";
+import { printJson } from "../output";
 import { type Change, changesOf, kinds } from "./changes";
 import { filesOf, releaseOf, subjectOf } from "./known";
 import { nameText } from "./option-text";
@@ -8,13 +9,13 @@ import { nameText } from "./option-text";
 /** A change that one or several files have: what libraries change is the same in all of a service's. */
 type FileChange = { files: string[] } & Change;
 
-export function diff(args: string[]): number {
-  const { values, positionals } = parse(args, { json: { type: "boolean" } });
-  const [from, to, service, file, ...more] = positionals;
-  if (from === undefined || to === undefined || service === undefined || more.length > 0)
-    throw new UsageError("two releases and a service must be named", {
-      remedy: "genestack config diff FROM TO SERVICE [FILE]",
-    });
+export function diff(
+  from: string,
+  to: string,
+  service: string,
+  file: string | undefined,
+  { json }: JsonOption,
+): number {
   const { known } = subjectOf(service);
   for (const release of [from, to]) releaseOf(known, release);
   const files = filesOf(known);
@@ -26,7 +27,7 @@ export function diff(args: string[]): number {
   const counts = Object.fromEntries(
     kinds.map((kind) => [kind, changes.filter((change) => change.kind === kind).length]),
   );
-  if (values.json) printJson({ service, from, to, changes, counts });
+  if (json) printJson({ service, from, to, changes, counts });
   else console.log(textOf(changes, counts));
   return 0;
 }
@@ -51,12 +52,12 @@ export function serviceChanges(
 
 const words: Record<Change["kind"], (change: Change) => string> = {
   removed: ({ option }) => `- ${option}`,
-  renamed: ({ option, from }) => `> ${option}, which was ${nameText(from!)}`,
+  renamed: ({ option, from }) => `> ${option}, renamed from ${nameText(from!)}`,
   added: ({ option, to }) => `+ ${option}: ${to}`,
   default: ({ option, from, to }) => `~ ${option}: default ${from} -> ${to}`,
   limits: ({ option, from, to }) => `~ ${option}: ${from} -> ${to}`,
-  deprecated: ({ option }) => `! ${option}: deprecated, does nothing soon or already`,
-  names: ({ option, from }) => `! ${option}: no longer called ${from}`,
+  deprecated: ({ option }) => `! ${option}: deprecated for removal`,
+  names: ({ option, from }) => `! ${option}: the deprecated name ${from} was removed`,
 };
 
 function textOf(changes: FileChange[], counts: Record<string, number>): string {
@@ -72,7 +73,7 @@ function textOf(changes: FileChange[], counts: Record<string, number>): string {
     }
   }
   const { removed, renamed, added, limits, deprecated, names } = counts;
-  const total = `${added} added, ${removed} removed, ${renamed} renamed, ${counts.default} with another default, ${limits} with another type, ${deprecated} newly deprecated, ${names} without a deprecated name`;
+  const total = `${added} added, ${removed} removed, ${renamed} renamed, ${counts.default} with a new default, ${limits} with a new type, ${deprecated} newly deprecated, ${names} without a deprecated name`;
   return [...lines, total].join("\n");
 }
 

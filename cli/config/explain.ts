@@ -3,7 +3,8 @@ import { didYouMean } from "../../components/nearest";
 import { groupKey, optionKey, rangesOf } from "../../releases/catalogue/catalogue";
 import { environmentName, isSecret } from "../../releases/catalogue/secrets";
 import { explainOption } from "../../releases/catalogue/unknown";
-import { parse, printJson, UsageError } from "../command";
+import type { JsonOption } from "../command";
+import { printJson } from "../output";
 import { readsEnvironment, secretRemedy } from "./managed";
 import { FileView } from "./file-view";
 import { fileMeant } from "./known";
@@ -15,21 +16,16 @@ interface Answer {
   json: object;
 }
 
-export function explain(args: string[]): number {
-  const { values, positionals } = parse(args, {
-    service: { type: "string" },
-    release: { type: "string" },
-    json: { type: "boolean" },
-  });
-  const [name, group, option, ...more] = positionals;
-  if (name === undefined || more.length > 0)
-    throw new UsageError(name === undefined ? "no file is named" : `"${more[0]}" is one argument too many`, {
-      remedy: "genestack config explain FILE [GROUP [OPTION]]",
-    });
-  const { file, ...subject } = fileMeant(name, values);
+export function explain(
+  name: string,
+  group: string | undefined,
+  option: string | undefined,
+  options: JsonOption & { service?: string; release?: string },
+): number {
+  const { file, ...subject } = fileMeant(name, options);
   const { lines, json } = answer(new FileView(subject, file), group, option);
   const { known, release } = subject;
-  if (values.json) printJson({ service: known.service, release, file, ...json });
+  if (options.json) printJson({ service: known.service, release, file, ...json });
   else console.log(lines.join("\n"));
   return 0;
 }
@@ -45,7 +41,7 @@ function answer(view: FileView, group?: string, option?: string): Answer {
   if (groups.length > 1) return aboutSeveral(view, key, groups);
   const family = [...view.families].find(([, { options }]) => options.has(optionKey(key)));
   if (family) return aboutOption(view, family[0], key);
-  throw unknownGroup(view, key, " nor an option of any group");
+  throw unknownGroup(view, key, " or an option in any group");
 }
 
 /** The group as the service writes it, or the family of that name. */
@@ -61,7 +57,7 @@ function unknownGroup(view: FileView, name: string, nor = ""): UserError {
   const options =
     nor === "" ? [] : [...view.now.groups.values()].flatMap(({ options: all }) => [...all.keys()]);
   const near = didYouMean(name, [...view.groups().values(), ...options]);
-  return new UserError(`"${name}" is no group of ${view.file}${nor}${near}`, {
+  return new UserError(`"${name}" is not a group of ${view.file}${nor}${near}`, {
     remedy: `\`genestack config explain ${view.file}\` lists the groups`,
   });
 }
@@ -91,9 +87,9 @@ function aboutFile(view: FileView): Answer {
     title(view, ""),
     `  releases  ${rangesOf(view.releases, known.releases).join(", ")}`,
     ...wrapped("  libraries ", libraries),
-    "groups and the number of their options:",
+    "groups, with their number of options:",
     ...groups.map(({ name, options }) => `  ${name.padEnd(width)}  ${options}`),
-    ...(families.length > 0 ? ["groups that the user names:"] : []),
+    ...(families.length > 0 ? ["user-defined groups:"] : []),
     ...families.map(
       ({ name, listedBy, options }) => `  ${name.padEnd(width)}  ${options}, listed by ${listedBy}`,
     ),
@@ -140,7 +136,7 @@ function aboutSeveral(view: FileView, option: string, groups: string[]): Answer 
     return `  ${`[${group}]`.padEnd(width)}  ${type ? shortText(type, group, option) : `not in ${view.subject.release}`}`;
   });
   return {
-    lines: [title(view, ` ${option}: ${groups.length} groups have it`), ...lines],
+    lines: [title(view, ` ${option}: found in ${groups.length} groups`), ...lines],
     json: { option, groups: Object.fromEntries(groups.map((group) => [group, now(group)])) },
   };
 }
@@ -178,7 +174,7 @@ function aboutFound(
   const drivers = reading.filter(([, options]) => options.includes(option)).map(([driver]) => driver);
   const lines = [
     title(view, family ? ` [a ${group}] ${option}` : ` [${group}] ${option}`),
-    ...(type ? [] : [`  ${release} does not have it`]),
+    ...(type ? [] : [`  not available in ${release}`]),
     ...optionLines(found, known.releases),
     ...(plugins.length > 0 ? [`  auth_type   ${some(plugins)}`] : []),
     ...(drivers.length > 0 ? [`  drivers     ${some(drivers)}`] : []),
@@ -200,7 +196,7 @@ const some = (names: string[]) =>
 function secretLines(file: string, group: string, option: string): string[] {
   const remedy = secretRemedy(file, group, option);
   return [
-    "  secret      not for a configuration file, which lies in a ConfigMap",
+    "  secret      must not be in a configuration file, which is stored in a ConfigMap",
     ...(remedy ? [`              ${remedy}`] : []),
   ];
 }
@@ -222,7 +218,7 @@ function unknownOption(view: FileView, group: string, option: string): UserError
   const elsewhere = view.groupsWith(option).map((name) => `[${name}]`);
   const why = elsewhere.length > 4 ? "" : explainOption(view.now, group, option);
   const many =
-    elsewhere.length > 4 ? `there is no such option in this group, it exists in ${elsewhere.join(", ")}` : "";
+    elsewhere.length > 4 ? `this group has no such option; it exists in ${elsewhere.join(", ")}` : "";
   return new UserError(`${view.file} [${group}] ${option}: ${why || many}`, {
     remedy: `\`genestack config explain ${view.file} ${group}\` lists the options`,
   });

@@ -6,7 +6,8 @@ import { plain, type Section, typedSections, valueOf } from "../../releases/cata
 import type { Configuration } from "../../components/openstack/configuration";
 import { UserError } from "../../components/error";
 import { type Component, versions } from "../../releases/versions";
-import { parse, printJson, UsageError } from "../command";
+import { type JsonOption, UsageError } from "../command";
+import { printJson } from "../output";
 import { chartLists, type ConfSection, confSections, serviceOfValues, variants } from "./conf-sections";
 import { type Judgement, judge } from "./judge";
 import { type Subject, subjectOf } from "./known";
@@ -23,26 +24,22 @@ export interface Import {
   leftOut: string[];
 }
 
-export async function importValues(args: string[]): Promise<number> {
-  const { values: options, positionals } = parse(args, {
-    service: { type: "string" },
-    release: { type: "string" },
-    output: { type: "string" },
-    json: { type: "boolean" },
-  });
-  if (positionals.length === 0)
-    throw new UsageError("no file of values is named", {
-      remedy: "genestack config import VALUES.yaml... --service nova",
-    });
-  const files = positionals.map(readValuesFile);
+interface ImportOptions extends JsonOption {
+  service?: string;
+  release?: string;
+  output?: string;
+}
+
+export async function importValues(paths: string[], options: ImportOptions): Promise<number> {
+  const files = paths.map(readValuesFile);
   const { service, values } = valuesOfOne(files, options.service);
   const subject = subjectOf(service, options.release);
   const own = await ownConfiguration(subject);
   const { judgements: judged, leftOut } = judgeValues(subject, values, own);
   if (judged.length === 0)
-    throw new UserError(`there is no option of ${service} in ${positionals.join(", ")}`, {
-      why: leftOut.length > 0 ? `there is nothing but ${leftOut.join(", ")}` : undefined,
-      remedy: "name the values that set options, under conf:",
+    throw new UserError(`no options for ${service} found in ${paths.join(", ")}`, {
+      why: leftOut.length > 0 ? `found only ${leftOut.join(", ")}` : undefined,
+      remedy: "pass the values files that set options under conf:",
     });
   const result = { judgements: await leaveOutRefused(subject, judged, own), leftOut };
   const settings = settingsOf(subject, result.judgements);
@@ -65,7 +62,7 @@ function writeOutput(path: string, text: string): void {
   try {
     writeFileSync(path, text);
   } catch (error) {
-    throw new UserError(`${path} cannot be written`, { why: (error as NodeJS.ErrnoException).code });
+    throw new UserError(`cannot write ${path}`, { why: (error as NodeJS.ErrnoException).code });
   }
 }
 
@@ -73,28 +70,28 @@ function writeOutput(path: string, text: string): void {
 function valuesOfOne(files: ValuesFile[], wanted?: string): { service: string; values: Tree } {
   const stack = files.find(({ first }) => isStackFile(first));
   if (stack)
-    throw new UserError(`${stack.path} is a stack file, which has settings already`, {
+    throw new UserError(`${stack.path} is already a stack file`, {
       remedy: `genestack config check ${stack.path}`,
     });
   const paths = files.map(({ path }) => path).join(", ");
   const all = files.flatMap(({ values }) => values);
   if (all.length === 0)
-    throw new UserError(`there are no options in ${paths}`, {
-      why: "conf: is neither at the top, as in values, nor under values, as in a HelmRelease",
-      remedy: "name the values that set options",
+    throw new UserError(`no options found in ${paths}`, {
+      why: "conf: is neither at the top level (Helm values) nor under values (HelmRelease)",
+      remedy: "pass the values files that set options",
     });
   const services = [...new Set(all.flatMap(({ content }) => serviceOfValues(content) ?? []))];
   if (wanted === undefined && services.length !== 1)
     throw new UsageError(
       services.length === 0
-        ? "the values do not say whose they are"
-        : `these are values of ${services.join(", ")}, and one service is imported at a time`,
+        ? "cannot tell which service these values configure"
+        : `these values are for ${services.join(", ")}; import one service at a time`,
       { remedy: `--service ${services[0] ?? "nova"}` },
     );
   const service = wanted ?? services[0]!;
   const mine = ({ content }: ChartValues) => (serviceOfValues(content) ?? service) === service;
   if (!all.some(mine))
-    throw new UsageError(`these are values of ${services.join(", ")}, not of ${service}`, {
+    throw new UsageError(`these values are for ${services.join(", ")}, not for ${service}`, {
       remedy: `--service ${services[0]}`,
     });
   // Files without conf: may say what decides about it.

@@ -65,7 +65,7 @@ function judgeOption(
     return {
       ...at,
       fate: "wrong",
-      note: `holds the template ${template}: render the file, and import what comes out`,
+      note: `contains the template ${template}; render the file and import the result`,
     };
   const section = { group, options: new Map([[option, value]]) };
   const [error] =
@@ -98,10 +98,11 @@ function judgeValue(
   const stores = file === "glance-api.conf" && at.option === "enabled_backends";
   const notes = [
     former && `was [${former.group}] ${former.option}`,
-    ours !== undefined && `${stores ? "beside" : "instead of"} this project's ${JSON.stringify(ours)}`,
+    ours !== undefined &&
+      `${stores ? "in addition to" : "instead of"} this project's ${JSON.stringify(ours)}`,
     companionOf(file, at.option),
-    type.deprecated !== undefined && "deprecated: it does nothing soon, or already",
-    `${plain(given)}`.startsWith("/etc/") && "see whether the image has this file",
+    type.deprecated !== undefined && "deprecated for removal",
+    `${plain(given)}`.startsWith("/etc/") && "check that the image contains this file",
   ].filter((note) => typeof note === "string");
   return {
     ...at,

@@ -106,6 +106,6 @@ function unknownFile(file: string, from: Catalogue): UsageError {
   const near = nearest(file, all);
   return new UsageError(`no service has a file "${file}"${didYouMean(file, all)}`, {
     remedy:
-      near.length > 0 ? undefined : "name the file as OpenStack does, such as nova.conf, or the service",
+      near.length > 0 ? undefined : "use the file's upstream name, such as nova.conf, or a service name",
   });
 }

@@ -10,33 +10,33 @@ interface Rule {
 }
 
 const rules: Rule[] = [
-  { by: "the database's component", options: /^(slave_)?connection$/ },
-  { by: "the queue's component", options: /^transport_url$/ },
+  { by: "the Database component", options: /^(slave_)?connection$/ },
+  { by: "the Queue component", options: /^transport_url$/ },
   {
-    by: "the components, which want quorum queues",
+    by: "the components, which require quorum queues",
     groups: /^oslo_messaging_rabbit$/,
     options:
       /^(rabbit_(ha_queues|quorum_queue|transient_quorum_queue)|amqp_durable_queues|use_queue_manager|processname)$/,
   },
   {
-    by: "the cache's component",
+    by: "the Cache component",
     options: /^(memcached?_servers|memcache_secret_key|memcache_security_strategy)$/,
   },
-  { by: "the cache's component", groups: /^cache$/, options: /^(enabled|backend)$/ },
+  { by: "the Cache component", groups: /^cache$/, options: /^(enabled|backend)$/ },
   {
-    by: "the component, from Keystone's",
+    by: "the component, from Keystone's settings",
     groups:
       /^(keystone_authtoken|service_user|[a-z_]+_service_user|service_auth|service_credentials|trustee|nova|neutron|cinder|glance|ironic|placement|designate|barbican|swift|service_catalog|inspector|keystone|keystone_fetcher|fetcher_keystone|oslo_limit|clients_keystone|keystone_auth|blazar_.*|DEFAULT)$/,
     options:
       /^(auth_type|auth_section|auth_url|auth_uri|auth_version|www_authenticate_uri|username|password|user_domain_(name|id)|project_(name|id)|project_domain_(name|id)|service_token_roles(_required)?|service_type)$/,
   },
   {
-    by: "the component: logs go to standard error",
+    by: "the component, which logs to stderr",
     groups: /^DEFAULT$/,
     options: /^(use_stderr|use_syslog|use_journal|log_config_append|log_file|log_dir|watch_log_file)$/,
   },
   {
-    by: "the component, which knows its own address",
+    by: "the component, from its own address",
     groups: /^DEFAULT$/,
     options: /^(bind_host|bind_port|public_endpoint|host_href)$/,
   },
@@ -57,20 +57,20 @@ const rules: Rule[] = [
     options: /^(metadata_proxy_shared_secret|service_metadata_proxy)$/,
   },
   {
-    by: "the component, as the proxy needs it",
+    by: "the component, as the proxy requires",
     groups: /^oslo_middleware$/,
     options: /^enable_proxy_headers_parsing$/,
   },
   { by: "the component", groups: /^oslo_concurrency$/, options: /^lock_path$/ },
-  { by: "the component, where there are policies", groups: /^oslo_policy$/, options: /^policy_file$/ },
+  { by: "the component, if policies are set", groups: /^oslo_policy$/, options: /^policy_file$/ },
   { by: "the component", groups: /^default$/, options: /^(database_url|secret_key|log_dir|log_file)$/ },
   {
-    by: "the component, from Keystone's",
+    by: "the component, from Keystone's settings",
     groups: /^openstack$/,
     options: /^(keystone_url|default_region|interface_type|system_(user|project).*)$/,
   },
   {
-    by: "the component, from the cloud's addresses",
+    by: "the component, from the cloud's endpoints",
     groups: /^settings$/,
     options:
       /^(SECRET_KEY|ALLOWED_HOSTS|CSRF_TRUSTED_ORIGINS|CACHES|DATABASES|SESSION_ENGINE|STATIC_ROOT|OPENSTACK_KEYSTONE_URL|(CSRF|SESSION)_COOKIE_SECURE|SECURE_PROXY_SSL_HEADER)$/,
@@ -81,7 +81,7 @@ const rules: Rule[] = [
     options: /^ovn_(nb|sb)_(connection|private_key|certificate|ca_cert)$/,
   },
   {
-    by: "the image, which has the file elsewhere",
+    by: "the image, which has the file at another path",
     options: /^(api_paste_config|paste_config|paste_config_file|config_file|rootwrap_config|key_repository)$/,
   },
 ];
@@ -95,8 +95,8 @@ export function managedBy(group: string, option: string): string | undefined {
 /** The setting that an option needs beside it: the list of backends alone gives them neither pods nor keys. */
 export function companionOf(file: string, option: string): string | undefined {
   if (option !== "enabled_backends") return undefined;
-  if (file === "cinder.conf") return "name them in genestack:cinder.backends as well, which runs them";
-  return "name them in genestack:glance.stores as well, which gives pods what they need";
+  if (file === "cinder.conf") return "also declare them in genestack:cinder.backends, which deploys them";
+  return "also declare them in genestack:glance.stores, which gives the pods access";
 }
 
 /** Whether environment variables win over the file: oslo.config reads them, and programs/ for what has none. */
@@ -106,5 +106,5 @@ export const readsEnvironment = (file: string) =>
 /** What to do with a secret that a user had in values. */
 export function secretRemedy(file: string, group: string, option: string): string | undefined {
   if (!readsEnvironment(file)) return undefined;
-  return `put it into a Secret, and with a patch into the environment variable ${environmentName(group, option)}`;
+  return `store it in a Secret, and use a patch to set the environment variable ${environmentName(group, option)} from it`;
 }

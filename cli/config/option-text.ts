@@ -13,7 +13,7 @@ const aspects: [label: string, text: (option: Option) => string | undefined][] =
   ["required", ({ required }) => (required ? "yes, the service does not start without it" : undefined)],
   ["deprecated", ({ deprecated }) => deprecationText(deprecated)],
   ["old names", ({ formerly }) => formerly?.map(nameText).join(", ")],
-  ["reload", ({ mutable }) => (mutable ? "a running service takes it up when it gets SIGHUP" : undefined)],
+  ["reload", ({ mutable }) => (mutable ? "a running service reloads it on SIGHUP" : undefined)],
 ];
 
 /** All that is known of an option, with the releases where they differ. `all`: the releases of the file. */
@@ -53,14 +53,14 @@ function sameIn(
 
 /** A default as a stack file would say it, on one line. */
 export function defaultText({ default: value }: Option): string {
-  if (value === undefined || value === null) return "none, or the service computes it";
+  if (value === undefined || value === null) return "none, or computed by the service";
   if (value === "") return '""';
   return (typeof value === "string" ? value : JSON.stringify(value)).replaceAll("\n", "\\n");
 }
 
 function deprecationText(deprecated: string | true | undefined): string | undefined {
   if (deprecated === undefined) return undefined;
-  return `${deprecated === true ? "yes" : `since ${deprecated}`}: it does nothing soon, or already`;
+  return `${deprecated === true ? "yes" : `since ${deprecated}`}; it will be removed, and may already have no effect`;
 }
 
 /** `[group] option` of `group.option`; options have no dot, groups may. */

@@ -12,10 +12,10 @@ import { ownEnvironment } from "./own-config";
 
 /** Stands for what the stack decides: messages tell it to people. */
 const cloud: Omit<CloudView, "services"> = {
-  region: "that of genestack:region",
+  region: "the value of genestack:region",
   database: { host: "the database", maxConnections: Number.POSITIVE_INFINITY },
   queue: { host: "the queue", port: 5672 },
-  cache: { servers: ["the servers of the stack's cache"] },
+  cache: { servers: ["the stack's memcached pods"] },
   keystone: { internalUrl: "the internal URL of Keystone", publicUrl: "the public URL of Keystone" },
 };
 

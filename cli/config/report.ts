@@ -3,14 +3,14 @@ import { type Fate, fates, type Judgement } from "./judge";
 import type { Subject } from "./known";
 
 const titles: Record<Fate, string> = {
-  unknown: "unknown, left out; what is right nevertheless can stand under unchecked",
-  wrong: "wrong value, left out",
-  refused: "refused by the preview, left out",
-  secret: "secret, left out",
-  managed: "set by the components of this project, left out",
-  ours: "as this project has it, left out",
-  default: "as the service has it by default, left out",
-  taken: "taken over",
+  unknown: "unknown, skipped; if one is valid, set it under unchecked",
+  wrong: "with an invalid value, skipped",
+  refused: "refused by the preview, skipped",
+  secret: "secret, skipped",
+  managed: "managed by this project, skipped",
+  ours: "equal to this project's default, skipped",
+  default: "equal to the service's default, skipped",
+  taken: "imported",
 };
 
 /** What became of values, for people: what wants attention option by option, the rest by group. */
@@ -22,12 +22,12 @@ export function reportText({ known, release }: Subject, { judgements, leftOut }:
     const brief = ["managed", "ours", "default", "taken"].includes(fate);
     return [title, ...(brief ? briefLines(found) : found.map(fullLine)), ""];
   });
-  const others = leftOut.length > 0 ? [`no options of the service, left out: ${leftOut.join(", ")}`] : [];
+  const others = leftOut.length > 0 ? [`not options of the service, skipped: ${leftOut.join(", ")}`] : [];
   const taken = judgements.filter(({ fate }) => fate === "taken").length;
   return [
     ...lines,
     ...others,
-    `${known.service} ${release}: ${taken} of ${judgements.length} options taken over`,
+    `${known.service} ${release}: ${taken} of ${judgements.length} options imported`,
   ].join("\n");
 }
 

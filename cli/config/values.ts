@@ -34,18 +34,20 @@ export function readValuesFile(path: string): ValuesFile {
   const found = documents.map((document) => valuesIn(path, document));
   const first = documents[0]?.content ?? {};
   if (!isTree(first) && found.flat().length === 0)
-    throw new UserError(`${path} holds no map`, { remedy: "name a file of helm's values, or a stack file" });
+    throw new UserError(`${path} does not contain a YAML map`, {
+      remedy: "pass a Helm values file or a stack file",
+    });
   const file = { path, first: isTree(first) ? first : {} };
   const { conf } = file.first;
   if (conf !== undefined && conf !== null && !isTree(conf))
-    throw new UserError(`${path}: conf: is no map`, {
-      remedy: "write it as openstack-helm's values have it",
+    throw new UserError(`${path}: conf: is not a map`, {
+      remedy: "use the structure of openstack-helm's values",
     });
   const top = found.findIndex((some) => some[0]?.place === "");
   if (top < 0) return { ...file, values: found.flat(), warnings };
   // Values as such, of which helm reads the first document.
   const unread = documents[top === 0 ? 1 : top];
-  const message = "helm does not read this document: of values it takes the first one only";
+  const message = "Helm ignores this document: it reads only the first one of a values file";
   return {
     ...file,
     values: found[top]!,

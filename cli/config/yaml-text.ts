@@ -30,13 +30,13 @@ export function parseYaml(source: string, given: string): YamlText {
     const wrong = lines[line - 1] ?? "";
     const template = templateIn(wrong);
     if (template === undefined)
-      throw new UserError(`${source} is no YAML`, {
-        why: `line ${line}: ${wrong.includes("\u00A0") ? "it has a no-break space, as web pages do" : message}`,
+      throw new UserError(`${source} is not valid YAML`, {
+        why: `line ${line}: ${wrong.includes("\u00A0") ? "contains a no-break space, perhaps copied from a web page" : message}`,
         remedy: message.startsWith("Tabs") ? "indent with spaces" : undefined,
       });
     throw new UserError(`${source} is a template`, {
-      why: `line ${line} has ${template}`,
-      remedy: "render it, and name the file that comes out",
+      why: `line ${line} contains ${template}`,
+      remedy: "render it, and pass the rendered file",
     });
   };
 
@@ -46,7 +46,7 @@ export function parseYaml(source: string, given: string): YamlText {
       const line = lineAt(pos[0]);
       if (code !== "DUPLICATE_KEY") fail(line, message);
       const [key] = /^[^:\n]+/.exec(text.slice(pos[0])) ?? [""];
-      warnings.push({ line, message: `${key.trim()} stands twice in its map, and only the last one counts` });
+      warnings.push({ line, message: `duplicate key ${key.trim()}; only the last one counts` });
     }
     visit(document, {
       Pair: (_, { key }) => {
@@ -59,7 +59,7 @@ export function parseYaml(source: string, given: string): YamlText {
       return { content: contentOf(document, asWritten), asHelm: contentOf(document, asHelm) };
     } catch (error) {
       // An alias or a merge that leads nowhere.
-      throw new UserError(`${source} is no YAML`, { why: messageOf(error) });
+      throw new UserError(`${source} is not valid YAML`, { why: messageOf(error) });
     }
   };
   return {

@@ -5,8 +5,9 @@ import { registry } from "../../local/images/definitions";
 import { project } from "../../local/paths";
 import { preflight } from "../../local/preflight";
 import { run } from "../../local/run";
-import { parse, printJson } from "../command";
-import { chooseStack, stackOption } from "../stack";
+import type { JsonOption, StackOption } from "../command";
+import { printJson, table, withLogOnStderr } from "../output";
+import { chooseStack } from "../stack";
 import { buildable, nameIn, originsOf, settingsOf } from "./stack";
 
 /** An image as a file. */
@@ -17,15 +18,13 @@ export interface BuiltImage {
   archive: string;
 }
 
-export const allOption = { all: { type: "boolean", default: false } } as const;
-
-export async function build(args: string[]): Promise<number> {
-  const { values } = parse(args, { ...stackOption, ...allOption, json: { type: "boolean" } });
+export async function build(options: StackOption & JsonOption & { all?: boolean }): Promise<number> {
   const images = await buildNamed(
-    values.all ? buildable : originsOf(await settingsOf(await chooseStack(values.stack))).built,
+    options.all ? buildable : originsOf(await settingsOf(await chooseStack(options.stack))).built,
   );
-  if (values.json) printJson(images);
-  else for (const { name, archive } of images) console.log(`${name}  ${archive}`);
+  const rows = images.map(({ name, archive }) => [name, archive]);
+  if (options.json) printJson(images);
+  else console.log(table(["image", "archive"], rows));
   return 0;
 }
 
@@ -36,21 +35,10 @@ export async function buildNamed(names: string[]): Promise<BuiltImage[]> {
     throw new UserError("only root can build images", { remedy: "use sudo, or a root shell" });
   const references = names.map((name) => `${registry}/${name}`);
   // The first one is the local cluster's.
-  const [, ...images] = await withProgressAside(async () => {
+  const [, ...images] = await withLogOnStderr(async () => {
     await preflight([]);
     await run("sh", [join(project, "local/prerequisites.sh"), "images"]);
     return buildImages(references);
   });
   return images.map(({ reference, archive }) => ({ name: nameIn(registry, reference)!, archive }));
-}
-
-/** Standard output is for the result: what a build says of its progress goes to standard error. */
-async function withProgressAside<T>(work: () => Promise<T>): Promise<T> {
-  const { log } = console;
-  console.log = (...texts) => console.error(...texts);
-  try {
-    return await work();
-  } finally {
-    console.log = log;
-  }
 }

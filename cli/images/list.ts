@@ -1,9 +1,9 @@
-import { alignedTable } from "../../local/table";
 import { publishedAs } from "../../releases/images";
 import { imagesOf } from "../../settings/images";
 import type { Settings } from "../../settings/schema";
-import { parse, printJson } from "../command";
-import { chooseStack, stackOption } from "../stack";
+import type { JsonOption, StackOption } from "../command";
+import { printJson, table } from "../output";
+import { chooseStack } from "../stack";
 import { buildable, nameIn, settingsOf } from "./stack";
 
 /** An image that a stack runs. */
@@ -15,13 +15,12 @@ export interface StackImage {
   digest?: string;
 }
 
-export async function list(args: string[]): Promise<number> {
-  const { values } = parse(args, { ...stackOption, json: { type: "boolean" } });
-  const found = stackImages(await settingsOf(await chooseStack(values.stack)));
-  if (values.json) printJson(found);
+export async function list(options: StackOption & JsonOption): Promise<number> {
+  const found = stackImages(await settingsOf(await chooseStack(options.stack)));
+  if (options.json) printJson(found);
   else {
     const rows = found.map(({ reference, source, digest = "-" }) => [reference, source, digest]);
-    console.log(alignedTable(["image", "source", "digest"], rows, 3));
+    console.log(table(["image", "source", "digest"], rows));
   }
   return 0;
 }

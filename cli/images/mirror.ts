@@ -1,23 +1,28 @@
 import { UserError } from "../../components/error";
 import { copyImage, installSkopeo, type Manifest, manifestOf } from "../../local/images/skopeo";
-import { parse } from "../command";
-import { chooseStack, stackOption } from "../stack";
-import { insecureOption, registryOf } from "./registry";
+import { printJson, withLogOnStderr } from "../output";
+import { chooseStack } from "../stack";
+import { copiesTable, type Copy, registryOf, type RegistryOptions } from "./registry";
 import { originsOf, settingsOf } from "./stack";
 
-export async function mirror(args: string[]): Promise<number> {
-  const { positionals, values } = parse(args, { ...stackOption, ...insecureOption });
-  const registry = registryOf(positionals);
-  const { published } = originsOf(await settingsOf(await chooseStack(values.stack)));
-  if (published.length === 0) {
-    console.log(`All images of the stack ${values.stack} are built here: genestack images push ${registry}`);
-    return 0;
-  }
-  await installSkopeo();
-  for (const { name, reference } of published) {
-    const { digest } = await publishedManifest(reference, false);
-    await copyImage({ reference, digest }, `${registry}/${name}`, values.insecure);
-  }
+export async function mirror(given: string, options: RegistryOptions): Promise<number> {
+  const registry = registryOf(given);
+  const { published } = originsOf(await settingsOf(await chooseStack(options.stack)));
+  const images: Copy[] = [];
+  await withLogOnStderr(async () => {
+    if (published.length > 0) await installSkopeo();
+    for (const { name, reference } of published) {
+      const { digest } = await publishedManifest(reference, false);
+      const image = `${registry}/${name}`;
+      images.push({
+        image,
+        copied: await copyImage({ reference, digest }, image, options.insecure ?? false),
+      });
+    }
+  });
+  if (options.json) printJson({ images });
+  else if (images.length > 0) console.log(copiesTable(images));
+  else console.log(`This project builds all images of the stack. Run: genestack images push ${registry}`);
   return 0;
 }
 
@@ -26,17 +31,20 @@ export async function publishedManifest(reference: string, insecure: boolean): P
   const manifest = await manifestOf(reference, insecure);
   const [name, digest] = reference.split("@");
   if (!manifest)
-    throw new UserError(`there is no image ${reference}`, {
-      why: digest ? "the registry has removed it, or shows it to other users only" : undefined,
+    throw new UserError(`image ${reference} was not found`, {
+      why: digest ? "the registry has deleted it, or your credentials have no access to it" : undefined,
       remedy: digest
-        ? `take ${name} out of releases/digests.json, or record its digest of today: genestack images update`
-        : "check its name and tag, and whether it is shown after a log-in only: skopeo login",
+        ? `remove ${name} from releases/digests.json, or record its current digest: genestack images update`
+        : "check its name and tag; for a private image, run skopeo login",
     });
   const architectures = await manifest.architectures();
   if (!architectures.includes("amd64"))
-    throw new UserError(`the image ${reference} is for ${architectures.join(", ") || "no processor"}`, {
-      why: "nodes are amd64",
-      remedy: "name an image for amd64, or one for several architectures",
-    });
+    throw new UserError(
+      `image ${reference} is for ${architectures.join(", ") || "an unknown architecture"}`,
+      {
+        why: "nodes are amd64",
+        remedy: "use an amd64 or multi-architecture image",
+      },
+    );
   return manifest;
 }

@@ -45,7 +45,7 @@ tar --extract --to-stdout --occurrence --file "$archive" "$layer" |
   const said = stderr
     .split("\n")
     .filter((line) => line !== "" && !/Not found in archive|Cannot hard link|previous errors/.test(line));
-  if (code !== 0 && said.length > 0) throw new UserError(`${archive} cannot be read`, { why: said[0] });
+  if (code !== 0 && said.length > 0) throw new UserError(`cannot read ${archive}`, { why: said[0] });
   // A link may lead to a file of this machine.
   await run("find", [folder, "-type", "l", "-delete"]);
 }

@@ -1,25 +1,29 @@
 import { copyImage, installSkopeo, manifestOf } from "../../local/images/skopeo";
-import { parse } from "../command";
-import { chooseStack, shortName, stackOption } from "../stack";
-import { allOption, buildNamed, type BuiltImage } from "./build";
-import { insecureOption, registryOf } from "./registry";
+import { printJson, withLogOnStderr } from "../output";
+import { chooseStack, shortName } from "../stack";
+import { buildNamed, type BuiltImage } from "./build";
+import { copiesTable, type Copy, registryOf, type RegistryOptions } from "./registry";
 import { buildable, originsOf, settingsOf } from "./stack";
 
-export async function push(args: string[]): Promise<number> {
-  const { positionals, values } = parse(args, { ...stackOption, ...allOption, ...insecureOption });
-  const { all, insecure } = values;
-  const stack = await chooseStack(values.stack);
-  const registry = registryOf(positionals);
+export async function push(given: string, options: RegistryOptions & { all?: boolean }): Promise<number> {
+  const { all, insecure = false } = options;
+  const stack = await chooseStack(options.stack);
+  const registry = registryOf(given);
   const { built, published } = originsOf(await settingsOf(stack));
   const names = all ? buildable : built;
-  await installSkopeo();
-  // That the registry is away, or wants another log-in, is said now and not after half an hour of building.
-  await manifestOf(`${registry}/${names[0]}`, insecure);
-  for (const image of await buildNamed(names)) await pushImage(image, registry, insecure);
-  const lacking: string[] = [];
+  const images: Copy[] = [];
+  await withLogOnStderr(async () => {
+    await installSkopeo();
+    // Report an unreachable registry or wrong credentials now, not after half an hour of building.
+    await manifestOf(`${registry}/${names[0]}`, insecure);
+    for (const image of await buildNamed(names))
+      images.push({ image: `${registry}/${image.name}`, copied: await pushImage(image, registry, insecure) });
+  });
+  const missing: string[] = [];
   for (const { name } of published)
-    if (!(await manifestOf(`${registry}/${name}`, insecure))) lacking.push(name);
-  console.log(afterPush(registry, stack, lacking));
+    if (!(await manifestOf(`${registry}/${name}`, insecure))) missing.push(name);
+  if (options.json) printJson({ images, missing });
+  else console.log(`${copiesTable(images)}\n${afterPush(registry, stack, missing)}`);
   return 0;
 }
 
@@ -34,9 +38,8 @@ export async function pushImage(
 
 /** What is left to do. */
 export function afterPush(registry: string, stack: string, lacking: string[]): string {
-  const mirror = `The registry lacks ${lacking.join(", ")}, which this project does not build. Copy what is published:
-  genestack images mirror ${registry} --stack ${stack}`;
+  const mirror = `The registry lacks ${lacking.join(", ")}, which this project does not build. Mirror the published images:\n  genestack images mirror ${registry} --stack ${stack}`;
   return `
-Use the images, in Pulumi.${shortName(stack)}.yaml:
+To use the images, set this in Pulumi.${shortName(stack)}.yaml:
   genestack:imageRegistry: ${registry}${lacking.length > 0 ? `\n\n${mirror}` : ""}`;
 }

@@ -4,13 +4,12 @@ import { UserError } from "../../components/error";
 import { registry } from "../../local/images/definitions";
 import { installSkopeo } from "../../local/images/skopeo";
 import { project } from "../../local/paths";
-import { step } from "../../local/progress";
 import digestsFile from "../../releases/digests.json";
 import { imagesOf } from "../../settings/images";
-import { parse } from "../command";
-import { chooseStack, stackOption } from "../stack";
+import { printJson, withLogOnStderr, withProgress } from "../output";
+import { chooseStack } from "../stack";
 import { publishedManifest } from "./mirror";
-import { insecureOption } from "./registry";
+import type { RegistryOptions } from "./registry";
 import { nameIn, settingsOf } from "./stack";
 
 /** Reference without digest -> digest. */
@@ -19,29 +18,32 @@ type Digests = Record<string, string>;
 const file = join("releases", "digests.json");
 const recorded: Digests = digestsFile;
 
-export async function update(args: string[]): Promise<number> {
-  const { values } = parse(args, { ...stackOption, ...insecureOption });
-  const { insecure } = values;
-  const stack = await chooseStack(values.stack);
+export async function update(options: RegistryOptions): Promise<number> {
+  const { insecure = false } = options;
+  const stack = await chooseStack(options.stack);
   const settings = await settingsOf(stack);
   const references = referencesToPin(imagesOf(settings), recorded);
   if (references.length === 0)
-    throw new UserError(`no registry has the images of the stack ${stack}: they are built on its nodes`, {
-      remedy: "push them to one, and set genestack:imageRegistry; or name another stack with --stack",
+    throw new UserError(`the images of stack "${stack}" are built locally, and are not in a registry`, {
+      remedy: "push them and set genestack:imageRegistry, or choose another stack with --stack",
     });
-  await installSkopeo();
+  await withLogOnStderr(installSkopeo);
   // Of one's own registry alone: what public ones say counts only with their certificate.
   const doesWithout = (reference: string) =>
     insecure && nameIn(settings.imageRegistry, reference) !== undefined;
-  const found = await step("ask the registries for digests", () => digestsOf(references, doesWithout));
+  const found = await withProgress("Looking up the digests", () => digestsOf(references, doesWithout));
   const digests = { ...recorded, ...found };
   const changed = references.filter((reference) => digests[reference] !== recorded[reference]);
   writeFileSync(join(project, file), digestsText(digests));
+  if (options.json) {
+    printJson({ digests: found, changed });
+    return 0;
+  }
   for (const reference of changed) console.log(`${reference}@${digests[reference]}`);
   console.log(
     changed.length > 0
-      ? `${changed.length} of ${references.length} digests are new in ${file}: review them with git diff, and renew test/golden with make golden`
-      : `${file} has the ${references.length} digests that the registries have`,
+      ? `${changed.length} of ${references.length} digests changed in ${file}. Review them with git diff, and run make golden.`
+      : `All ${references.length} digests in ${file} are up to date.`,
   );
   return 0;
 }

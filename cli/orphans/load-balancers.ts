@@ -2,6 +2,7 @@ import { messageOf } from "../../components/error";
 import { environmentName } from "../../components/openstack/configuration";
 import { withOvnAddresses } from "../../components/openstack/neutron/ovn-client";
 import { python } from "../../components/openstack/program";
+import { withProgress } from "../output";
 import { exec, listPods, podsOf, readScript, runningPod } from "./pods";
 
 /** The autoscaler may delete the pod meanwhile, and the script is idempotent. */
@@ -14,7 +15,7 @@ const attempts = 3;
 export async function syncLoadBalancers(): Promise<void> {
   for (let attempt = 1; attempt <= attempts; attempt++)
     try {
-      return await sync();
+      return await withProgress("Synchronizing load balancers", sync);
     } catch (error) {
       if (attempt === attempts)
         console.error(

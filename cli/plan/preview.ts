@@ -125,9 +125,9 @@ async function preview(
   // Pulumi leaves violations of policies out of its JSON.
   const text = policies.length > 0 ? (await attempt("pulumi", args, { cwd: folder, env })).stdout : "";
   const violations = /^Policies:\n[^]*\[mandatory\][^]*?(?=^\S)/m.exec(text)?.[0];
-  throw new UserError(`pulumi preview --stack ${stack} fails`, {
+  throw new UserError(`pulumi preview --stack ${stack} failed`, {
     why: violations ?? (errorsIn(stdout) || stderr.trim()),
-    remedy: "correct what it says; nothing has been changed",
+    remedy: "fix the cause and run the command again; nothing was changed",
   });
 }
 

@@ -22,15 +22,15 @@ const interruptions: Record<string, { alone: Interruption; several: Interruption
     several: { effect: "writes wait", seconds: 10 },
   },
   RabbitmqCluster: {
-    alone: { effect: "work that goes through it waits or fails", seconds: 60 },
+    alone: { effect: "RPC calls wait or fail", seconds: 60 },
     several: { effect: "messages wait", seconds: 10 },
   },
   memcached: {
-    alone: { effect: "users of Horizon log in again" },
-    several: { effect: "users of Horizon log in again" },
+    alone: { effect: "Horizon users must log in again" },
+    several: { effect: "Horizon users must log in again" },
   },
   program: {
-    alone: { effect: "its work waits", seconds: 30 },
+    alone: { effect: "its tasks wait", seconds: 30 },
     several: { effect: "no request fails" },
   },
 };

@@ -1,3 +1,4 @@
+import { paint } from "../output";
 import type { CatalogueChange } from "./catalogue";
 import { type Change, lastingName } from "./changes";
 import type { Consequences, Migration, OptionChange } from "./consequences";
@@ -5,34 +6,50 @@ import type { Restart } from "./restarts";
 
 /** In this order, the weightiest first; a part without lines is left out. */
 export function textOf(stack: string, found: Consequences, markdown = false): string {
-  const kept = found.lost.length === 0 ? "; its data stays" : "";
+  const kept = found.lost.length === 0 ? "; its data is kept" : "";
   const parts: [title: string, lines: string[]][] = [
-    ["Data that goes", found.lost.map((what) => `${what}. To keep it: \`genestack:retainData: true\``)],
-    ["Services that go", found.removed.map((name) => `${name}, which is in no catalogue afterwards${kept}`)],
-    ["Services that come", found.added],
-    ["Databases that migrate, after a restore point", found.migrations.map(migration)],
-    ["Catalogue", found.catalogue.map(catalogueChange)],
+    ["Data to delete", found.lost.map((what) => `${what}. To keep it: \`genestack:retainData: true\``)],
+    [
+      "Services to remove",
+      found.removed.map((name) => `${name}, including its service catalog entries${kept}`),
+    ],
+    ["Services to add", found.added],
+    ["Database migrations, after a backup", found.migrations.map(migration)],
+    ["Service catalog", found.catalogue.map(catalogueChange)],
     ["Restarts", restarts(found.restarts)],
     ["Options", options(found.options)],
     ["Images", found.images.map(({ service, from, to }) => `${service}: ${from} -> ${to}`)],
-    ["Sizes", found.sizes.map(({ what, field, from, to }) => `${what}, ${field}: ${from} -> ${to}`)],
-    ["Changed settings that are encrypted, and left out of this plan", found.encrypted],
+    ["Sizes", found.sizes.map(({ what, field, from, to }) => `${what}, ${label(field)}: ${from} -> ${to}`)],
+    ["Changed encrypted settings, which this plan does not cover", found.encrypted],
   ];
   const shown = parts.filter(([, lines]) => lines.length > 0);
   if (shown.length === 0 && found.objects.length > 0)
     shown.push(["Changes without a restart", found.objects]);
-  const title = markdown ? `### What this means for the stack \`${stack}\`\n\n` : "";
-  if (shown.length === 0) return `${title}Nothing changes for the cloud or its users.`;
+  const title = markdown ? `### Plan for stack \`${stack}\`\n\n` : "";
+  if (shown.length === 0) return `${title}No changes.`;
   return (
     title +
     shown
       .map(
         ([name, lines]) =>
-          `${markdown ? `**${name}**` : name}\n${lines.map((line) => `- ${markdown ? escaped(line) : line}`).join("\n")}`,
+          `${markdown ? `**${name}**` : paint(isDestructive(name) ? "red" : "bold", name)}\n${lines.map((line) => `- ${markdown ? escaped(line) : line}`).join("\n")}`,
       )
       .join("\n\n")
   );
 }
+
+const isDestructive = (title: string): boolean => /to (delete|remove)$/.test(title);
+
+/** Some values of `--json` keep older names, on which scripts may rely. */
+const labels: Record<string, string> = {
+  "pods at least": "minimum pods",
+  "pods at most": "maximum pods",
+  servers: "nodes",
+  brokers: "nodes",
+  "memory of each": "memory per node",
+  "volume of each": "volume per node",
+};
+const label = (name: string): string => labels[name] ?? name;
 
 /** Values of options are text, whatever they would mean in Markdown. The project's own commands stay code. */
 const escaped = (line: string): string =>
@@ -62,19 +79,17 @@ export function foldedObjects(changes: Change[]): string {
 }
 
 const migration = ({ service, from, to, open }: Migration): string =>
-  `${service}, from ${from} to ${to}. \`genestack rollback\` takes it back ${
-    open ? "with what was written since" : "with the data of before: what is written since would be lost"
-  }`;
+  `${service}, from ${from} to ${to}. \`genestack rollback\` reverts it ${open ? "and keeps later changes" : "by restoring the backup: later changes would be lost"}`;
 
 const catalogueChange = ({ what, from, to }: CatalogueChange): string =>
-  `${what}: ${from} -> ${to}${what === "region" ? "; clients that name the old one find no service" : ""}`;
+  `${what}: ${from} -> ${to}${what === "region" ? "; clients that use the old region will find no endpoints" : ""}`;
 
 /** One line for the workloads of a service that clients notice alike. */
 function restarts(all: Restart[]): string[] {
   const lines = all.map(({ service, alone, effect, seconds }) => {
     const alike = all.filter((other) => other.service === service && other.effect === effect);
-    const workloads = alike.map(({ workload }) => workload).join(", ");
-    const order = alone ? "" : ", one pod after the other";
+    const workloads = alike.map(({ workload }) => label(workload)).join(", ");
+    const order = alone ? "" : ", one pod at a time";
     const duration = seconds ? ` for up to ${seconds} s` : "";
     return `${service}: ${workloads}${order}; ${effect}${duration}`;
   });

@@ -1,5 +1,6 @@
 import { messageOf, UserError } from "../../components/error";
 import { placeholder, type Restore, restoreName } from "../../components/openstack/backups/restore";
+import { restartWorkloads } from "../../local/restart";
 import { Interrupted } from "../command";
 import { type CronJob, findCronJob, kubectl, runJob } from "../jobs";
 import { listPods, refuseRunningRestore } from "../orphans/pods";
@@ -84,11 +85,7 @@ async function restart(services: string[] | undefined, signal: AbortSignal): Pro
   ];
   const kinds = "statefulsets,daemonsets,deployments";
   const found = await kubectl(["get", kinds, `--selector=${labels.join()}`, "--output=name"]);
-  const workloads = found.split("\n").filter(Boolean);
-  if (workloads.length > 0) await kubectl(["rollout", "restart", ...workloads]);
-  // As long as an update waits for a DaemonSet.
-  for (const workload of workloads)
-    await kubectl(["rollout", "status", workload, "--timeout=45m"], { timeout: undefined, signal });
+  await restartWorkloads(found.split("\n").filter(Boolean), { signal });
 }
 
 /** Runs Neutron's sync without ovn_repair.py, which starts it only when networks are missing. */

@@ -2,14 +2,15 @@ import { readFileSync } from "node:fs";
 import { UserError } from "../../components/error";
 import { pointName, restorable } from "../../settings/backup";
 import { textOf } from "../backup";
-import { parse, UsageError } from "../command";
+import { UsageError } from "../command";
 import { settingsOf } from "../images/stack";
 import type { CronJob } from "../jobs";
+import { withProgress } from "../output";
 import { findSchedule, lossSince, noBackups, restorePoints, tryRestorePoint } from "../restore-points";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
 import { editedSettings, isDeployed, isUnfinished, lastUpdate } from "../update/history";
-import { updateOptions } from "../update/options";
+import type { UpdateOptions } from "../update/options";
 import { confirmChange, requireTerminal } from "../update/prompt";
 import { restoreSetting, withSetting } from "../update/stack-file";
 import { findTarget, type Target } from "../update/target";
@@ -18,46 +19,50 @@ import { findTemplates, restoreDirectly } from "./direct";
 import { reconcile } from "./reconcile";
 import { type Request, restoreNow, undoneServices, withRestore } from "./request";
 
-export async function runRestore(args: string[]): Promise<number> {
-  const { values, positionals } = parse(args, {
-    ...updateOptions,
-    services: { type: "string" },
-    drill: { type: "boolean", default: false },
-  });
-  if (values.drill) return drill();
-  const [asked, ...others] = positionals;
-  if (asked === undefined || others.length > 0 || !pointName.test(asked))
-    throw new UsageError(`"${positionals.join(" ")}" is not the name of a backup`, {
-      remedy: "genestack restore latest, or a name from `genestack backup list`",
-    });
-  const services = values.services === undefined ? undefined : readServices(values.services);
-  const target = await findTarget(await chooseStack(values.stack));
+interface RestoreOptions extends UpdateOptions {
+  services?: string;
+  drill?: boolean;
+}
+
+export async function runRestore(asked: string | undefined, options: RestoreOptions): Promise<number> {
+  if (options.drill) return drill(asked);
+  if (asked === undefined || !pointName.test(asked))
+    throw new UsageError(
+      asked === undefined ? "no backup is named" : `"${asked}" is not the name of a backup`,
+      {
+        remedy: "genestack restore latest, or a name from `genestack backup list`",
+      },
+    );
+  const { yes = false, allowChanges } = options;
+  const services = options.services === undefined ? undefined : readServices(options.services);
+  const target = await findTarget(await chooseStack(options.stack));
   if (target.moves) await announceMove(target, services);
   const schedule = await findSchedule();
   const request = await announceRestore(target, schedule, asked, services);
-  if (!values.yes) requireTerminal("pass --yes");
-  const allowsChanges = values["allow-changes"];
-  const needsUpdate = allowsChanges || !isDeployed(target) || undoneServices(target, request)?.length !== 0;
+  if (!yes) requireTerminal("pass --yes");
+  const needsUpdate = allowChanges || !isDeployed(target) || undoneServices(target, request)?.length !== 0;
   const templates = needsUpdate || !schedule ? undefined : await findTemplates(schedule);
   if (templates) {
-    if (!values.yes && !(await confirmChange("Restore", target))) return 1;
+    if (!yes && !(await confirmChange("Restore", target))) return 1;
     await restoreDirectly(templates, restoreNow(request));
   } else {
     const change = {
       verb: target.moves ? "Move and restore" : "Restore",
       edit: (file: string) => withRestore(file, target, request),
-      baseline: allowsChanges ? undefined : baselineOf(target),
+      baseline: allowChanges ? undefined : baselineOf(target),
     };
-    if (!(await applyChange(target, change, values.yes))) return 1;
+    if (!(await applyChange(target, change, yes))) return 1;
   }
   await reconcile(services);
   return 0;
 }
 
-async function drill(): Promise<number> {
+async function drill(asked = "latest"): Promise<number> {
+  if (asked !== "latest")
+    throw new UsageError("--drill can only test the newest backup", { remedy: "genestack restore --drill" });
   const schedule = await findSchedule("drill");
   if (!schedule) throw noBackups();
-  console.log((await tryRestorePoint(schedule)).trim());
+  console.log((await withProgress("Testing the newest backup", () => tryRestorePoint(schedule))).trim());
   return 0;
 }
 

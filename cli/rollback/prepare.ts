@@ -61,13 +61,13 @@ export async function prepareRollback(target: Target, number: number): Promise<R
   const isSettled = !isUnfinished(target) && (await compareProgram(last)).code === 0;
   return {
     text: [
-      `Back to update ${number} of ${minuteOf(to.startTime)}:`,
+      `Roll back to update ${number} of ${minuteOf(to.startTime)}:`,
       ...linesOf("release of ", releases),
       ...linesOf("", Object.fromEntries(changed)),
       ...encryptedSettings(to).map(
         (key) => `${key} keeps its current value: the history hides encrypted settings`,
       ),
-      data?.text ?? "data stays as it is",
+      data?.text ?? "data is not changed",
     ].join("\n  "),
     edit: () =>
       data ? withRestore(edited, target, { point: data.backup.name, backup: data.backup }) : edited,
@@ -117,7 +117,7 @@ async function refuseLoss(path: string, keys: string[]): Promise<void> {
   if (keys.length === 0) return;
   const { stdout } = await attempt("git", ["status", "--porcelain", "--", path], { cwd: stackFolder() });
   if (stdout.trim() !== "")
-    throw new UserError(`${path} has settings that are in no commit and in no update`, {
+    throw new UserError(`${path} has settings that are neither committed nor deployed`, {
       why: keys.join(", "),
       remedy: "commit or remove them",
     });
@@ -137,7 +137,7 @@ async function refuseOtherProgram(update: PulumiUpdate): Promise<void> {
   if (code === 0) return;
   const short = update.environment["git.head"]!.slice(0, 10);
   if (code !== 1)
-    throw new UserError(`commit ${short}, which that update deployed, is not here`, {
+    throw new UserError(`commit ${short}, which that update deployed, is not in this checkout`, {
       why: stderr.trim().split("\n").pop(),
       remedy: "git fetch --all",
     });

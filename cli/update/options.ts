@@ -1,8 +1,7 @@
-import { stackOption } from "../stack";
+import type { StackOption } from "../command";
 
-/** For `parse`: the options of every command that runs an update. */
-export const updateOptions = {
-  ...stackOption,
-  yes: { type: "boolean", default: false },
-  "allow-changes": { type: "boolean", default: false },
-} as const;
+/** The options of every command that runs an update. */
+export interface UpdateOptions extends StackOption {
+  yes?: boolean;
+  allowChanges?: boolean;
+}

@@ -4,6 +4,7 @@ import { isOtherCluster, otherClusterError, readIdentity } from "../../component
 import { type Kubectl, kubectlWith } from "../../components/cluster/kubectl";
 import { UserError } from "../../components/error";
 import { attempt } from "../../local/run";
+import { withProgress } from "../output";
 import { stackFile, stackFolder } from "../stack";
 import { type PulumiUpdate, readRecords } from "../updates";
 import { readConfig } from "./stack-file";
@@ -41,7 +42,7 @@ export async function findTarget(stack: string): Promise<Target> {
   const kubectl = kubectlWith([], 30);
   const live = await readIdentity(kubectl);
   const context = (await kubectl("config", "current-context").catch(() => live.cluster)).trim();
-  const deployment = await readDeployment(stack);
+  const deployment = await withProgress("Reading the state", () => readDeployment(stack));
   const history = deployment ? await readRecords(stack, stackFolder()) : [];
   const state = deployment && stateOf(deployment, history);
   const target = { stack, file, cluster: live.cluster, context, state, history };

@@ -1,7 +1,7 @@
-import { alignedTable } from "../../local/table";
 import { maintenanceOf, newestRelease } from "../../releases/maintenance";
 import { imageOf, imagesOf, releaseOf } from "../../settings/images";
 import type { ServiceName, Settings } from "../../settings/schema";
+import { table } from "../output";
 import type { RunningContainer } from "./pods";
 
 /** A service of OpenStack, or something that it stands on, as declared and as it runs. */
@@ -54,7 +54,7 @@ function serviceOf(settings: Settings, service: ServiceName, running: RunningCon
     ...found,
     ...{ release, maintained: maintenanceOf(release) },
     drift: [
-      ...(own.length === 0 ? ["no pod of it runs"] : []),
+      ...(own.length === 0 ? ["no pod is running"] : []),
       ...wrong.map(({ pod, container, image }) => `${pod}, container ${container}, runs ${image}`),
       ...found.drift,
     ],
@@ -79,7 +79,7 @@ function strangers(containers: RunningContainer[]): Component[] {
     const found = component({ name: nameOf(image), image }, own);
     return {
       ...found,
-      drift: [`${pod}, container ${container}, runs it, and the stack does not declare it`],
+      drift: [`${pod}, container ${container}, runs this image, which the stack does not declare`],
     };
   });
 }
@@ -105,7 +105,7 @@ export function reportOf(components: Shown[]): string {
   const header = [
     "component",
     "release",
-    "fixes until",
+    "maintained until",
     ...(packages ? ["package"] : []),
     "digest",
     "ready",
@@ -114,13 +114,11 @@ export function reportOf(components: Shown[]): string {
   const drift = components.flatMap(({ name, drift }) => drift.map((text) => `${name}: ${text}`));
   const old = components.filter(({ maintained }) => maintained === "over").length;
   return [
-    alignedTable(header, rows, header.length),
+    table(header, rows),
     ...(old > 0
-      ? [
-          `\n${old} services are of releases that get no fixes any more; the newest release is ${newestRelease}.`,
-        ]
+      ? [`\n${old} services run unmaintained releases. The newest release is ${newestRelease}.`]
       : []),
-    ...(drift.length > 0 ? [`\nNot as declared:\n  - ${drift.join("\n  - ")}`] : []),
+    ...(drift.length > 0 ? [`\nDifferences from the stack:\n  - ${drift.join("\n  - ")}`] : []),
   ].join("\n");
 }
 

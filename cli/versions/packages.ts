@@ -51,6 +51,6 @@ export async function packageOf(component: Component): Promise<string | undefine
   const { stdout, stderr } = await attempt("kubectl", [...exec, "--", ...query.command], { timeout: 30 });
   const [, version] = query.version.exec(stdout) ?? [];
   if (version) return version;
-  if (/forbidden/i.test(stderr)) return "not allowed to look";
-  return /no such file|executable file not found/i.test(stderr) ? "not in the image" : "no answer";
+  if (/forbidden/i.test(stderr)) return "exec is forbidden";
+  return /no such file|executable file not found/i.test(stderr) ? "not in the image" : "no response";
 }

@@ -35,8 +35,8 @@ export async function readPods(settings: Settings): Promise<RunningContainer[]> 
   );
   const pods = lists.flatMap((json) => (JSON.parse(json) as { items: Pod[] }).items);
   if (pods.length === 0)
-    throw new UserError("there are no pods of a cloud", {
-      remedy: "let KUBECONFIG name the cluster that has it, or run `pulumi up`",
+    throw new UserError("the cluster has no pods of a cloud", {
+      remedy: "point KUBECONFIG at the cloud's cluster, or run `pulumi up`",
     });
   return pods.filter(isLasting).flatMap(containersOf);
 }

@@ -23,7 +23,7 @@ export function objectsOf(documents: unknown[], chart: string, namespace: string
 function open(document: unknown, chart: string): KubeObject[] {
   if (document === null || document === undefined) return [];
   if (!isObject(document))
-    throw new UserError(`chart ${chart} renders a document that is no object`, {
+    throw new UserError(`chart ${chart} renders a document that is not an object`, {
       why: JSON.stringify(document),
     });
   if (Object.keys(document).length === 0) return [];
@@ -34,8 +34,7 @@ function open(document: unknown, chart: string): KubeObject[] {
   if (typeof kind !== "string" || typeof apiVersion !== "string" || typeof name !== "string")
     throw new UserError(`chart ${chart} renders an object without apiVersion, kind or metadata.name`, {
       why: JSON.stringify({ apiVersion, kind, metadata }),
-      remedy:
-        "every object needs a fixed name (generateName cannot be updated); set it by the chart's values",
+      remedy: "set a fixed name in the chart's values; an object with generateName cannot be updated",
     });
   return [structuredClone(document) as unknown as KubeObject];
 }

@@ -40,12 +40,12 @@ function applyOperation(document: Json, operation: JsonPatchOperation): Json {
       return add(document, operation.path, structuredClone(read(document, operation.from)));
     case "move": {
       if (operation.path.startsWith(`${operation.from}/`))
-        throw new Error("an object cannot move into itself");
+        throw new Error("an object cannot be moved into itself");
       const moved = read(document, operation.from);
       return add(remove(document, operation.from), operation.path, moved);
     }
     default:
-      throw new Error("there is no such operation; RFC 6902 has add, remove, replace, move, copy and test");
+      throw new Error("unknown operation; RFC 6902 has add, remove, replace, move, copy and test");
   }
 }
 
@@ -68,14 +68,14 @@ function step(parent: Json, part: string): Json {
     : isObject(parent) && Object.hasOwn(parent, part)
       ? parent[part]
       : undefined;
-  if (value === undefined) throw new Error(`there is no "${part}"`);
+  if (value === undefined) throw new Error(`"${part}" does not exist`);
   return value;
 }
 
 function indexIn(list: Json[], part: string, last: number): number {
-  if (!/^(0|[1-9]\d*)$/.test(part)) throw new Error(`"${part}" is no index of a list`);
+  if (!/^(0|[1-9]\d*)$/.test(part)) throw new Error(`"${part}" is not a list index`);
   const index = Number(part);
-  if (index > last) throw new Error(`there is no item ${part} in a list of ${list.length}`);
+  if (index > last) throw new Error(`index ${part} is out of range for a list of ${list.length}`);
   return index;
 }
 
@@ -92,7 +92,7 @@ function add(document: Json, pointer: string, value: Json): Json {
   if (Array.isArray(parent))
     parent.splice(part === "-" ? parent.length : indexIn(parent, part, parent.length), 0, value);
   else if (isObject(parent)) parent[part] = value;
-  else throw new Error(`"${part}" would lie in a ${typeof parent}`);
+  else throw new Error(`cannot look up "${part}" in a ${typeof parent}`);
   return document;
 }
 

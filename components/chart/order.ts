@@ -118,9 +118,9 @@ function sorted(steps: Step[]): Step[] {
     if (done.has(step)) return;
     if (path.includes(step)) {
       const cycle = [...path.slice(path.indexOf(step)), step].map(({ object }) => describe(object));
-      throw new UserError("objects of a chart wait for each other", {
+      throw new UserError("the chart's objects have a dependency cycle", {
         why: cycle.join(" after "),
-        remedy: `take an edge out of the annotations ${DEPENDS_ON}`,
+        remedy: `remove one of these dependencies from the ${DEPENDS_ON} annotations`,
       });
     }
     path.push(step);

@@ -23,13 +23,13 @@ export async function chartArchive(chart: RemoteChart): Promise<string> {
   const file = join(cache(), `${chart.name}-${chart.digest}.tgz`);
   if (existsSync(file) && sha256(readFileSync(file)) === chart.digest) return file;
   const content = await download(chart).catch((error: unknown) => {
-    throw new UserError(`chart ${chart.name} ${chart.version} cannot be had from ${chart.repository}`, {
+    throw new UserError(`cannot download chart ${chart.name} ${chart.version} from ${chart.repository}`, {
       why: messageOf(error),
     });
   });
   const found = sha256(content);
   if (found !== chart.digest)
-    throw new UserError(`chart ${chart.name} ${chart.version} from ${chart.repository} is another one`, {
+    throw new UserError(`chart ${chart.name} ${chart.version} from ${chart.repository} failed verification`, {
       why: `its digest is ${found}, not ${chart.digest}`,
       remedy: "find out why before you change the digest",
     });
@@ -55,7 +55,7 @@ async function fromIndex({ name, repository, version }: RemoteChart): Promise<Bu
   const base = `${repository.replace(/\/$/, "")}/`;
   const { entries } = parse((await get(`${base}index.yaml`)).toString()) as Index;
   const entry = entries[name]?.find((one) => one.version === version);
-  if (!entry) throw new Error(entries[name] ? "there is no such version" : "there is no such chart");
+  if (!entry) throw new Error(entries[name] ? "version not found" : "chart not found");
   return get(new URL(entry.urls[0]!, base).href);
 }
 
@@ -75,7 +75,7 @@ async function get(url: string): Promise<Buffer> {
   const challenge = answer.headers.get("www-authenticate");
   if (answer.status === 401 && challenge)
     answer = await ask({ authorization: `Bearer ${await token(challenge)}` });
-  if (!answer.ok) throw new Error(`${url} answers ${answer.status}`);
+  if (!answer.ok) throw new Error(`${url} returned ${answer.status}`);
   return Buffer.from(await answer.arrayBuffer());
 }
 
@@ -85,7 +85,7 @@ async function token(challenge: string): Promise<string> {
     [...challenge.matchAll(/(\w+)="([^"]*)"/g)].map(([, key, value]) => [key, value]),
   );
   const { realm, ...query } = fields as Record<string, string>;
-  if (!realm) throw new Error("it wants a login");
+  if (!realm) throw new Error("it requires authentication");
   const answer = (await (await fetch(`${realm}?${new URLSearchParams(query).toString()}`)).json()) as Record<
     string,
     string

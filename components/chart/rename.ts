@@ -24,14 +24,15 @@ export function renameChanged(rendered: KubeObject[], objects: KubeObject[]): Ku
         continue;
       if (isDeepStrictEqual(contentOf(original), contentOf(object))) continue;
       const old = object.metadata.name;
-      const hash = createHash("sha256")
-        .update(JSON.stringify(contentOf(object)))
-        .digest("hex");
-      object.metadata.name = `${stableName(object)}-${hash.slice(0, 12)}`;
+      object.metadata.name = `${stableName(object)}-${shortHash(JSON.stringify(contentOf(object)))}`;
       for (const other of result) follow(other, object.kind, old, object.metadata.name);
     }
   return result;
 }
+
+/** As long as the content hashes that the chart puts into names. */
+export const shortHash = (text: string): string =>
+  createHash("sha256").update(text).digest("hex").slice(0, 12);
 
 const key = (object: KubeObject) => `${object.kind}/${object.metadata.name}`;
 

@@ -66,7 +66,7 @@ export function renderChart(args: RenderArgs, options?: pulumi.InvokeOptions): P
 
 async function render(args: RenderArgs, options?: pulumi.InvokeOptions): Promise<KubeObject[]> {
   const { chart } = args;
-  if (typeof chart === "string" && !existsSync(chart)) throw new UserError(`there is no chart at ${chart}`);
+  if (typeof chart === "string" && !existsSync(chart)) throw new UserError(`no chart found at ${chart}`);
   const path = typeof chart === "string" ? chart : await chartArchive(chart);
   let answer: { result: unknown[] };
   try {

@@ -77,7 +77,7 @@ function itemId(item: Json, key: string | null, list: string): Json {
   if (key === null) return item;
   const value = isObject(item) ? item[key] : undefined;
   if (value === undefined || value === null)
-    throw new Error(`an item of ${list} has no ${key}, by which the list is merged: ${JSON.stringify(item)}`);
+    throw new Error(`an item of ${list} lacks the merge key ${key}: ${JSON.stringify(item)}`);
   return value;
 }
 

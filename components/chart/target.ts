@@ -35,8 +35,8 @@ export function select(objects: KubeObject[], target: Target, what: string): Kub
     why:
       candidates.length === 0
         ? "there are no objects"
-        : `the nearest are ${[...new Set([...near, ...candidates])].slice(0, 3).join(", ")}`,
-    remedy: "correct the target or remove what it is for",
+        : `the closest are ${[...new Set([...near, ...candidates])].slice(0, 3).join(", ")}`,
+    remedy: "correct the target, or remove the entry",
   });
 }
 
@@ -64,7 +64,7 @@ function anchored(pattern: string, where: string): RegExp {
   try {
     return new RegExp(`^(?:${pattern})$`);
   } catch (error) {
-    throw new UserError(`${where} is no regular expression`, { why: (error as Error).message });
+    throw new UserError(`${where} is not a valid regular expression`, { why: (error as Error).message });
   }
 }
 
@@ -83,6 +83,6 @@ function requirements(selector: string, what: string): Requirement[] {
     if (name !== undefined) return (labels) => (labels[name] === value) === (operator !== "!=");
     const [, absent, label] = /^(!)?\s*([^\s=!()]+)$/.exec(part) ?? [];
     if (label !== undefined) return (labels) => label in labels === (absent === undefined);
-    throw new UserError(`${what}, target.labelSelector: "${part}" is no label requirement`);
+    throw new UserError(`${what}, target.labelSelector: "${part}" is not a valid label selector`);
   });
 }

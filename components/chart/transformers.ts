@@ -35,9 +35,12 @@ export function withResources(objects: KubeObject[], resources: KubeObject[] = [
   for (const object of all.slice(objects.length)) {
     if (namespaced(object)) object.metadata.namespace ??= namespace;
     if (known.has(identity(object)))
-      throw new UserError(`transformers.resources holds ${describe(object)}, which the chart renders`, {
-        remedy: "use a patch",
-      });
+      throw new UserError(
+        `transformers.resources contains ${describe(object)}, which the chart already renders`,
+        {
+          remedy: "use a patch",
+        },
+      );
     known.add(identity(object));
   }
   return all;
@@ -143,7 +146,7 @@ function parts(reference: string): { name: string; tag: string; digest: string }
 }
 
 function nothing(transformer: string, name: string, known: string[]): UserError {
-  return new UserError(`transformers.${transformer} names "${name}", which no object has`, {
+  return new UserError(`transformers.${transformer} refers to "${name}", which matches no object`, {
     why: known.length === 0 ? "there are none" : `there are ${[...new Set(known)].join(", ")}`,
     remedy: `correct or remove it${didYouMean(name, known)}`,
   });

@@ -29,7 +29,7 @@ export function kubectlWith(flags: string[] = [], seconds = 5): Kubectl {
         });
       throw new NoCluster("the cluster cannot be read", {
         why: stderr.trim().split("\n").pop() || `kubectl got no answer within ${seconds} s`,
-        remedy: "check KUBECONFIG, and what `kubectl get nodes` says",
+        remedy: "check KUBECONFIG, and the output of `kubectl get nodes`",
       });
     }
   };

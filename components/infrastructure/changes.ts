@@ -48,16 +48,16 @@ const kinds: Record<string, Kind> = {
 
 /** @param fixed StorageClass of the volumes, if it does not let them grow */
 function otherSize(before: string, after: string, fixed: string | undefined): Impossible[] {
-  const change = `volumes of ${before} cannot become volumes of ${after}`;
+  const change = `cannot resize volumes from ${before} to ${after}`;
   if (bytesOf(after) < bytesOf(before))
-    return [{ change, why: "Kubernetes only lets them grow", remedy: `set the size to ${before} or more` }];
+    return [{ change, why: "Kubernetes can only expand them", remedy: `set the size to ${before} or more` }];
   // The operators take their servers apart before they find out that a volume stays as it is.
   if (bytesOf(after) > bytesOf(before) && fixed !== undefined)
     return [
       {
         change,
-        why: `the StorageClass ${fixed} does not let them grow`,
-        remedy: `set the size to ${before}; or let the class grow volumes, where its driver can`,
+        why: `StorageClass ${fixed} does not allow volume expansion`,
+        remedy: `set the size to ${before}, or set allowVolumeExpansion on the StorageClass if its driver supports it`,
       },
     ];
   return [];
@@ -67,21 +67,21 @@ function otherClass(before = "", after = ""): Impossible[] {
   if (before === after) return [];
   return [
     {
-      change: `volumes of ${className(before)} cannot move to ${className(after)}`,
-      why: "a volume stays with the StorageClass that it was made with",
+      change: `cannot move volumes from ${className(before)} to ${className(after)}`,
+      why: "a volume's StorageClass is immutable",
       remedy: `set genestack:storageClass to ${JSON.stringify(before)}`,
     },
   ];
 }
 
-const className = (name: string) => (name ? `the StorageClass ${name}` : "the default StorageClass");
+const className = (name: string) => (name ? `StorageClass ${name}` : "the default StorageClass");
 
 function oneOrSeveral(before: number, after: number): Impossible[] {
   if (before > 1 === after > 1) return [];
   return [
     {
-      change: `${servers(before)} cannot become ${servers(after)}`,
-      why: "a cluster keeps its data elsewhere in its volumes than a single server: it would start without any",
+      change: `cannot change from ${servers(before)} to ${servers(after)}`,
+      why: "Galera and standalone MariaDB use different data directories, so the database would start empty",
       remedy:
         `set genestack:database.replicas to ${before}, ` +
         "or move the data as described in docs/database.md",
@@ -89,14 +89,14 @@ function oneOrSeveral(before: number, after: number): Impossible[] {
   ];
 }
 
-const servers = (count: number) => (count === 1 ? "one server" : `${count} servers`);
+const servers = (count: number) => (count === 1 ? "one MariaDB node" : `${count} MariaDB nodes`);
 
 function fewerBrokers(before: number, after: number): Impossible[] {
   if (after >= before) return [];
   return [
     {
-      change: `${before} brokers cannot become ${after}`,
-      why: "those that go would take their part of the queues with them, and the operator refuses it",
+      change: `cannot scale down from ${before} to ${after} RabbitMQ nodes`,
+      why: "the removed nodes hold queue replicas, and the operator does not support it",
       remedy: `set genestack:queue.replicas to ${before} or more`,
     },
   ];
@@ -111,8 +111,8 @@ export function checkChange(before: KubeObject, after: KubeObject, fixed: FixedV
     ...otherSize(kind.size(before.spec), kind.size(after.spec), fixed[kind.claim(after.metadata.name)]),
   ];
   if (found.length === 0) return;
-  const lines = found.map(({ change, why, remedy }) => `${change}: ${why}\n    remedy: ${remedy}`);
-  throw new UserError(`${describe(after)} cannot be changed like this`, {
+  const lines = found.map(({ change, why, remedy }) => `${change}: ${why}\n    fix: ${remedy}`);
+  throw new UserError(`this change of ${describe(after)} is not possible`, {
     why: `\n  - ${lines.join("\n  - ")}`,
   });
 }

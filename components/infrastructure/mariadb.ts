@@ -53,8 +53,8 @@ export function checkDatabase(name: string, args: DatabaseArgs): void {
   throw new UserError(`Database "${name}": replicas is ${args.replicas}`, {
     why:
       args.replicas >= 2
-        ? "of an even number that is cut in halves, neither half may take writes"
-        : "a database has at least one server",
+        ? "if an even number of nodes splits in half, neither half has a quorum"
+        : "MariaDB needs at least one node",
     remedy: "set 1 (no redundancy) or 3",
   });
 }

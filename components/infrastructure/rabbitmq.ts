@@ -51,8 +51,8 @@ export function checkQueue(name: string, args: QueueArgs): void {
   throw new UserError(`Queue "${name}": replicas is ${args.replicas}`, {
     why:
       args.replicas >= 2
-        ? "quorum queues need a majority of the brokers, and an even number survives no more losses than the odd one below it"
-        : "a queue has at least one broker",
+        ? "quorum queues need a majority, and an even number of nodes tolerates no more failures than one node fewer"
+        : "RabbitMQ needs at least one node",
     remedy: "set 1 (no redundancy), 3 or 5",
   });
 }

@@ -20,7 +20,7 @@ const mebi: Record<string, number> = { Mi: 1, Gi: 1024, Ti: 1024 * 1024 };
 export function mebibytes(quantity: string): number {
   const [, number, unit] = /^([0-9]+(?:\.[0-9]+)?)(Mi|Gi|Ti)$/.exec(quantity) ?? [];
   if (!number || !unit)
-    throw new UserError(`"${quantity}" is no size`, {
+    throw new UserError(`"${quantity}" is not a valid size`, {
       remedy: "write it in Mi, Gi or Ti, such as 512Mi or 20Gi",
     });
   return Math.floor(Number(number) * mebi[unit]!);

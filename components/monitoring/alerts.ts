@@ -32,7 +32,7 @@ export const alerts = (brokers: number) =>
       expr: 'probe_success{job="api"} == 0',
       seconds: 60,
       severity: "critical",
-      summary: "{service} does not answer",
+      summary: "{service} does not respond",
       remedy: "kubectl get pods -n openstack -l app.kubernetes.io/name={service}",
     },
     ApiErrors: {
@@ -47,7 +47,7 @@ export const alerts = (brokers: number) =>
       expr: "mysql_up == 0 or (mysql_global_status_wsrep_ready == 0 and mysql_global_variables_wsrep_on == 1)",
       seconds: 60,
       severity: "critical",
-      summary: "{server} takes no connection, or is cut off from the other servers",
+      summary: "{server} refuses connections, or has left the Galera cluster",
       remedy: "kubectl logs -n openstack {server}; docs/database.md",
     },
     DatabaseConnectionsHigh: {
@@ -61,21 +61,21 @@ export const alerts = (brokers: number) =>
       expr: `(sum(up{job="queue"}) or vector(0)) < ${brokers}`,
       seconds: 60,
       severity: "critical",
-      summary: "A broker does not answer",
+      summary: "A RabbitMQ node does not respond",
       remedy: "kubectl get pods -n openstack -l app.kubernetes.io/component=rabbitmq",
     },
     QueueBlocksPublishers: {
       expr: "rabbitmq_alarms_free_disk_space_watermark + rabbitmq_alarms_memory_used_watermark > 0",
       seconds: 20,
       severity: "critical",
-      summary: "{pod} lacks disk or memory, and all publishers wait",
+      summary: "{pod} has a disk or memory alarm, and blocks all publishers",
       remedy: "raise genestack:queue.storage.size or genestack:queue.memory",
     },
     OvnDatabaseDown: {
       expr: "ovn_database_up == 0",
       seconds: 60,
       severity: "critical",
-      summary: "{server} does not answer, or is cut off from the other servers",
+      summary: "{server} does not respond, or has left its OVN database cluster",
       remedy: "kubectl logs -n openstack {server}",
     },
     NodeDown: {
@@ -126,7 +126,7 @@ export const alerts = (brokers: number) =>
       expr: 'max by (job) (up{job=~"api|database|kubernetes|ovn"}) == 0 or absent(up{job="kubernetes"})',
       seconds: 60,
       severity: "warning",
-      summary: "There are no metrics of {job}, and so no alerts",
+      summary: "Metrics of {job} are missing, so its alerts cannot fire",
       remedy: "kubectl describe deployment -n openstack exporters-{job}",
     },
   }) satisfies Record<string, Alert>;

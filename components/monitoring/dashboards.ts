@@ -11,8 +11,8 @@ const backups = '{cronjob=~"backup-(points|drill)"}';
 /** Dashboard -> title of a graph -> PromQL. `$window` grows with the time that is shown. */
 export const dashboards: Record<string, Record<string, string>> = {
   Services: {
-    "Share of probes answered": "min by (service) (avg_over_time(probe_success[$window]))",
-    "Seconds to answer a probe": "max by (service) (max_over_time(probe_duration_seconds[$window]))",
+    "Probe success ratio": "min by (service) (avg_over_time(probe_success[$window]))",
+    "Probe duration, seconds": "max by (service) (max_over_time(probe_duration_seconds[$window]))",
     "Requests per second": requests,
     "Failed requests per second": `sum by (service) (rate(${failedRequests}[$window])) or 0 * ${requests}`,
     "Milliseconds per request, 95th percentile":
@@ -20,18 +20,17 @@ export const dashboards: Record<string, Record<string, string>> = {
   },
   Database: {
     Answers: "min by (server) (min_over_time(mysql_up[$window]))",
-    "Share of connections in use":
+    "Connection usage ratio":
       "max by (server) (mysql_global_status_threads_connected / mysql_global_variables_max_connections)",
     "Queries per second": "max by (server) (rate(mysql_global_status_queries[$window]))",
-    "Waits for row locks per second":
-      "max by (server) (rate(mysql_global_status_innodb_row_lock_waits[$window]))",
+    "Row lock waits per second": "max by (server) (rate(mysql_global_status_innodb_row_lock_waits[$window]))",
   },
   Queue: {
     "Messages waiting": "sum by (pod) (rabbitmq_queue_messages_ready)",
     "Messages per second": "sum by (pod) (rate(rabbitmq_global_messages_received_total[$window]))",
-    "Share of memory in use":
+    "Memory usage ratio":
       "max by (pod) (rabbitmq_process_resident_memory_bytes / rabbitmq_resident_memory_limit_bytes)",
-    "GiB free on disk": "min by (pod) (rabbitmq_disk_space_available_bytes) / 2^30",
+    "Free disk, GiB": "min by (pod) (rabbitmq_disk_space_available_bytes) / 2^30",
   },
   OVN: {
     Answers: "min by (server) (min_over_time(ovn_database_up[$window]))",
@@ -39,14 +38,14 @@ export const dashboards: Record<string, Record<string, string>> = {
     Rows: "max by (table) (ovn_table_rows)",
   },
   Backups: {
-    "Hours without a success": `(time() - max by (cronjob) (kube_cronjob_status_last_successful_time${backups} or kube_cronjob_created${backups})) / 3600`,
+    "Hours since the last success": `(time() - max by (cronjob) (kube_cronjob_status_last_successful_time${backups} or kube_cronjob_created${backups})) / 3600`,
     "Hours until the next run": `(max by (cronjob) (kube_cronjob_next_schedule_time${backups}) - time()) / 3600`,
   },
   Kubernetes: {
     "Nodes ready": 'min by (node) (kube_node_status_condition{condition="Ready", status="true"})',
-    "Share of each autoscaler's ceiling":
+    "Replicas as a share of the autoscaler's maximum":
       "max by (horizontalpodautoscaler) (kube_horizontalpodautoscaler_status_current_replicas / kube_horizontalpodautoscaler_spec_max_replicas)",
-    "Restarts of containers":
+    "Container restarts":
       "sum by (namespace) (max without (instance) (increase(kube_pod_container_status_restarts_total[$window])))",
   },
 };

@@ -40,7 +40,7 @@ export class Cinder<const Given = {}> extends OpenStackService {
     }
     super("Cinder", name, cinder(args), args, opts);
     if (Object.keys(args.backends).length === 0)
-      warn("there is nothing to make volumes on: name a backend in genestack:cinder.backends", this);
+      warn("Cinder has no volume backend: declare one in genestack:cinder.backends", this);
   }
 }
 

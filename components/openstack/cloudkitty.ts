@@ -61,7 +61,7 @@ function periodOf(given: CloudkittyArgs["config"]): number {
   const { period = 3600 } = given?.[file]?.collect ?? {};
   if (granularities.includes(period)) return period;
   throw new UserError(`cloudkitty: [collect] period is ${period}`, {
-    why: "Gnocchi keeps what is measured in steps of five minutes and of an hour",
+    why: "Gnocchi stores measures with a granularity of five minutes and of one hour",
     remedy: `set one of ${granularities.join(", ")}`,
   });
 }

@@ -1,8 +1,8 @@
-import { createHash } from "node:crypto";
 import { isIni, parseIni } from "../../releases/catalogue/ini";
 import type { KubeObject } from "../chart";
 import { podSpec, stableName } from "../chart/object";
 import { DEPENDS_ON, referenceTo } from "../chart/order";
+import { shortHash } from "../chart/rename";
 import type { ServiceDescription } from "./description";
 
 /** Pod annotation with a digest of the options that the Job's result depends on. */
@@ -71,5 +71,5 @@ function digestOf(files: Record<string, string>, selected: string[]): string {
         .filter(([option]) => selected.includes(group) || selected.includes(`${group}.${option}`))
         .map((entry) => JSON.stringify([group, ...entry])),
     );
-  return createHash("sha256").update(values.sort().join("\n")).digest("hex").slice(0, 12);
+  return shortHash(values.sort().join("\n"));
 }

@@ -263,9 +263,9 @@ function createCertificate(
   if (!internalTls) return [];
   const { name, workloads } = description;
   if (!proxyImage)
-    throw new UserError(`${name} has internalTls, and no proxyImage`, {
-      why: "HAProxy speaks TLS for the service's programs",
-      remedy: "give proxyImage as well, or take internalTls away",
+    throw new UserError(`${name} has internalTls but no proxyImage`, {
+      why: "HAProxy terminates TLS for the service",
+      remedy: "set proxyImage, or remove internalTls",
     });
   const services = Object.keys(workloads).filter((workload) => workloads[workload]!.port);
   const names = services.map((workload) => `${name}-${workload}`);

@@ -18,13 +18,13 @@ export const storageName = z
   .string()
   .regex(
     /^[a-z][a-z0-9-]{0,24}[a-z0-9]$/,
-    "a name of small letters, digits and dashes such as rbd or nfs-slow",
+    "a name of lowercase letters, digits and dashes, such as rbd or nfs-slow",
   );
 
 export const cephPool = z.strictObject({
   pool: z.string().min(1),
   /** Of Ceph, without `client.`. */
-  user: z.string().regex(/^[A-Za-z0-9_.-]+$/, "a Ceph user such as cinder, without client."),
+  user: z.string().regex(/^[A-Za-z0-9_.-]+$/, "a Ceph user such as cinder, without the prefix client."),
   /** Secret with the user's keyring under the key `keyring`. */
   secret: z.string().min(1),
   /** Addresses of the monitors, such as 10.0.0.1 or v2:10.0.0.1:3300. */

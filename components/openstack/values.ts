@@ -11,7 +11,7 @@ const quantity = z.string().min(1);
 const env = z.union([
   z
     .strictObject({ name: z.string().min(1), value: z.string() })
-    .describe("A value; Kubernetes replaces $(NAME) by a variable that stands before it."),
+    .describe("A literal value. Kubernetes expands $(NAME) to an earlier variable."),
   z
     .strictObject({ name: z.string().min(1), secret: z.string().min(1), key: z.string().min(1) })
     .describe("A key of a Secret."),
@@ -22,15 +22,15 @@ const env = z.union([
 
 const volume = z
   .strictObject({
-    path: path.describe("Where the containers see it."),
+    path: path.describe("Mount path."),
     readOnly: z.boolean().optional(),
     files: z.array(z.string()).min(1).optional().describe("Names in `files`."),
-    executable: z.literal(true).optional().describe("Whether the files are programs."),
+    executable: z.literal(true).optional().describe("Whether the files are executable."),
     secret: z.string().optional().describe("A Secret, one file per key."),
     keys: z.array(z.string()).min(1).optional().describe("The only keys of the Secret to mount."),
     optional: z.literal(true).optional().describe("Whether pods start without the Secret or its keys."),
     claim: name.optional().describe("Name in `claims`."),
-    of: name.optional().describe("Another service whose claim it is."),
+    of: name.optional().describe("The service that owns the claim, if it is another one."),
     perPod: z
       .strictObject({
         size: quantity,
@@ -39,21 +39,21 @@ const volume = z
         fewer: z
           .literal("Delete")
           .optional()
-          .describe("What becomes of the volumes of pods that go when there are fewer; default: they stay."),
+          .describe("What happens to a pod's volumes on scale-down. Default: they are retained."),
       })
       .optional()
-      .describe("A volume of each pod's own, which it keeps; of a StatefulSet."),
-    host: path.optional().describe("A folder of the node, made where it is missing."),
+      .describe("A volume claim template of a StatefulSet."),
+    host: path.optional().describe("A host directory, created if it is missing."),
     propagation: z
       .enum(["HostToContainer", "Bidirectional"])
       .optional()
-      .describe("Whether mounts in a folder of the node are seen here, and mounts made here there as well."),
-    memory: z.literal(true).optional().describe("Of an empty folder: it is on no disk."),
+      .describe("Mount propagation for a host directory."),
+    memory: z.literal(true).optional().describe("Whether an emptyDir is in memory."),
     sizeLimit: quantity
       .optional()
-      .describe("Limit of an empty folder, which the volume is without a source."),
+      .describe("Size limit of an emptyDir. A volume without a source is an emptyDir."),
   })
-  .describe("A folder; what it holds comes from at most one source.");
+  .describe("A volume with at most one source.");
 
 const command = z.array(z.string()).min(1);
 
@@ -68,16 +68,16 @@ const host = z
     pid: z.literal(true).optional(),
     ipc: z.literal(true).optional(),
   })
-  .describe("What the pods share with their node.");
+  .describe("Host namespaces that the pods use.");
 
 const privileges = z
   .strictObject({
     user: z.int().min(0).optional().describe("Default: 42424."),
-    privileged: z.literal(true).optional().describe("Everything that root may do on the node."),
-    capabilities: z.array(z.string()).min(1).optional().describe("Of Linux, such as NET_ADMIN."),
+    privileged: z.literal(true).optional().describe("Runs the containers as privileged."),
+    capabilities: z.array(z.string()).min(1).optional().describe("Linux capabilities, such as NET_ADMIN."),
     writableRoot: z.literal(true).optional(),
   })
-  .describe("What the pods' containers may do beyond what the service's own user may, which is nothing.");
+  .describe("Privileges of the containers. Default: none.");
 
 const rules = z.array(
   z.strictObject({
@@ -90,33 +90,31 @@ const rules = z.array(
 
 /** What everything that runs pods has in common. */
 const pod = z.strictObject({
-  image: z.string().min(1).optional().describe("Default: that of the service."),
+  image: z.string().min(1).optional().describe("Default: the service's image."),
   command,
   init: z
     .record(
       name,
       z.strictObject({
         command,
-        image: z.string().min(1).optional().describe("Default: that of the pod."),
-        privileges: privileges.optional().describe("Default: those of the pod."),
-        volumes: z.record(name, volume).optional().describe("Further ones, which no other container sees."),
+        image: z.string().min(1).optional().describe("Default: the pod's."),
+        privileges: privileges.optional().describe("Default: the pod's."),
+        volumes: z.record(name, volume).optional().describe("Additional ones, for this container only."),
       }),
     )
     .optional()
     .describe(
-      "Containers that run before, in the order of their names, with the same environment and volumes.",
+      "Init containers. They run in the order of their names, with the same environment and volumes.",
     ),
   env: z.array(env).optional(),
   volumes: z.record(name, volume).optional(),
-  resources: resources.optional().describe("Of each container; default: defaultResources."),
-  rules: rules
-    .optional()
-    .describe("What the pods may do with the Kubernetes API; without rules they get no token."),
-  clusterRules: rules.optional().describe("The same with what is in no namespace, and in others."),
+  resources: resources.optional().describe("For each container. Default: defaultResources."),
+  rules: rules.optional().describe("RBAC rules of the pods. Without rules they get no token."),
+  clusterRules: rules.optional().describe("Cluster-wide RBAC rules."),
   dependsOn: z
     .array(z.string().regex(/^(Job|Deployment|StatefulSet|DaemonSet|Service)\/[a-z0-9-]+$/))
     .optional()
-    .describe("Kind/name of what must be ready before, by the names used here."),
+    .describe("Kind/name of the objects that must be ready first, by their names in these values."),
   host: host.optional(),
   privileges: privileges.optional(),
 });
@@ -124,12 +122,7 @@ const pod = z.strictObject({
 const labels = z.record(z.string(), z.string());
 
 const workload = pod.extend({
-  kind: z
-    .enum(["Deployment", "StatefulSet", "DaemonSet"])
-    .optional()
-    .describe(
-      "Default: Deployment. The pods of a StatefulSet keep their names; a DaemonSet has one per node.",
-    ),
+  kind: z.enum(["Deployment", "StatefulSet", "DaemonSet"]).optional().describe("Default: Deployment."),
   nodes: z
     .strictObject({
       labels: labels.optional(),
@@ -139,90 +132,74 @@ const workload = pod.extend({
         .optional()
         .describe("A node must also match one of these sets of labels."),
       without: z.array(labels).optional(),
-      onePerNode: z.literal(true).optional().describe("No node has two of its pods."),
+      onePerNode: z.literal(true).optional().describe("Runs at most one pod per node."),
     })
     .optional()
-    .describe("Labels of the nodes that it runs on; `without`: and of those that it does not."),
-  port: port.optional().describe("What it listens on; it gets a Service on the same port."),
-  datagrams: z.literal(true).optional().describe("Whether the port takes UDP as well as TCP."),
+    .describe("Node selector. `without` excludes nodes by their labels."),
+  port: port.optional().describe("The port that it listens on, and that of its Service."),
+  datagrams: z.literal(true).optional().describe("Whether the port serves UDP as well as TCP."),
   public: z
     .literal(true)
     .optional()
-    .describe(
-      "Makes another Service, named `<service>-<workload>-public`, for which the cluster has an address that clients outside reach.",
-    ),
-  nodePort: port.optional().describe("Port of the nodes that leads to the Service."),
+    .describe("Adds a Service `<service>-<workload>-public` for clients outside the cluster."),
+  nodePort: port.optional().describe("NodePort of the Service."),
   route: z
     .strictObject({
       host: z.string().min(1),
       gateway: z.strictObject({ name, namespace: name, listener: z.string().min(1).optional() }),
-      trust: name
-        .optional()
-        .describe("Secret whose ca.crt vouches for the Service, with which the Gateway speaks TLS then."),
+      trust: name.optional().describe("Secret whose ca.crt the Gateway uses to verify the Service over TLS."),
     })
     .optional()
-    .describe("Name under which a Gateway leads to the Service."),
+    .describe("Hostname that a Gateway routes to the Service."),
   proxy: z
     .strictObject({
-      port: port.describe("What the program listens on, as the proxy has the workload's port."),
-      requests: z.int().min(1).describe("Requests that the program is given at a time; others wait."),
-      certificate: name
-        .optional()
-        .describe("Secret of type kubernetes.io/tls, with which it speaks TLS. Default: it does not."),
+      port: port.describe("The port that the process listens on; the proxy has the workload's port."),
+      requests: z.int().min(1).describe("Concurrent requests that the process receives; others wait."),
+      certificate: name.optional().describe("Secret of type kubernetes.io/tls. Default: no TLS."),
     })
     .optional()
-    .describe("Puts proxyImage before the program, in the same pod."),
+    .describe("Runs proxyImage as a sidecar in front of the process."),
   ownAddresses: z
     .literal(true)
     .optional()
-    .describe(
-      "Each pod of a StatefulSet has a Service, named as the pod, and a name among the pods before it is ready.",
-    ),
+    .describe("Gives each pod of a StatefulSet its own Service, and a DNS record before it is ready."),
   clients: z
     .array(name)
     .min(1)
     .optional()
-    .describe(
-      "Services of whose pods alone, and of its own, the port takes connections; default: of anyone.",
-    ),
+    .describe("Other services whose pods may connect to the port. Default: any source."),
   peerPort: port.optional().describe("A port for the workload's own pods only."),
-  health: path.optional().describe("Path that answers without a token and tests nothing else."),
+  health: path.optional().describe("Health check path, which needs no token and checks no dependency."),
   healthHost: z
     .string()
     .min(1)
     .optional()
-    .describe("Host that is asked for there; default: the pod's address."),
+    .describe("Host header of the health check. Default: the pod's IP address."),
   checks: z
     .strictObject({ ready: command, alive: command })
     .optional()
-    .describe(
-      "Commands that succeed while a pod without a port works, and while a restart would not help it.",
-    ),
-  alive: command
-    .optional()
-    .describe("Command that fails once a restart would help a pod with a port; default: the port is tried."),
+    .describe("Readiness and liveness commands of a pod without a port."),
+  alive: command.optional().describe("Liveness command of a pod with a port. Default: a TCP probe."),
   replicas: z
     .union([z.strictObject({ min: z.int().min(1), max: z.int().min(1) }), z.int().min(1)])
     .optional()
-    .describe("Bounds of the autoscaler, or the number of pods where there is none. Not of a DaemonSet."),
+    .describe("Autoscaler bounds, or a fixed number of pods. Not for a DaemonSet."),
   strategy: z
     .enum(["RollingUpdate", "OnDelete"])
     .optional()
-    .describe(
-      "Default: RollingUpdate; new pods of a Deployment first, those of others one by one. OnDelete: by hand.",
-    ),
+    .describe("Update strategy. Default: RollingUpdate. With OnDelete, you delete the pods yourself."),
   maxUnavailable: z
     .string()
     .regex(/^[1-9][0-9]*%?$/)
     .optional()
-    .describe("Of a DaemonSet: how many of its nodes may be updated at the same time; default 10%."),
+    .describe("For a DaemonSet: how many nodes may be updated at once. Default: 10%."),
   stateful: z.literal(true).optional().describe("Whether its pods must restart after a restore."),
   restore: z.string().optional().describe("Name of the last restore; a new one replaces stateful pods."),
   minReadySeconds: z
     .int()
     .min(1)
     .optional()
-    .describe("Seconds for which a pod has to be ready before an update goes on; default 0."),
+    .describe("Seconds that a pod must be ready before a rollout continues. Default: 0."),
   gracePeriod: z
     .int()
     .min(1)
@@ -230,50 +207,48 @@ const workload = pod.extend({
     .describe("Seconds to finish requests before a pod is killed; default 60."),
   leave: command
     .optional()
-    .describe(
-      "Command that ends when a pod with a port may be told to stop; default: once no new requests come.",
-    ),
+    .describe("preStop command of a pod with a port. Default: wait until no new requests arrive."),
   beside: z
     .record(name, command)
     .optional()
     .describe(
-      "Further programs with the same environment and volumes, which start before the workload's own and end after it.",
+      "Native sidecars with the same environment and volumes. They start before the main container and stop after it.",
     ),
   sidecars: z
     .record(
       name,
       z.strictObject({
-        image: z.string().min(1).optional().describe("Default: that of the service."),
+        image: z.string().min(1).optional().describe("Default: the service's image."),
         command,
         env: z.array(env).optional(),
         volumes: z
           .record(name, volume)
           .optional()
-          .describe("Of the pod's own where it has one of that name."),
+          .describe("A volume of the pod with the same name is shared."),
         resources,
-        privileges: privileges.optional().describe("Default: none, as the pod's user."),
-        leave: command.optional().describe("Command that ends when the container may be told to stop."),
+        privileges: privileges.optional().describe("Default: none; it runs as the pod's user."),
+        leave: command.optional().describe("preStop command of the container."),
       }),
     )
     .optional()
-    .describe("Containers beside the program, with an environment and volumes of their own."),
+    .describe("Sidecars with their own environment and volumes."),
   monitor: z
     .strictObject({ path })
     .optional()
-    .describe("Makes a ServiceMonitor for metrics at this path; needs the Prometheus operator."),
+    .describe("Creates a ServiceMonitor for metrics at this path. Needs the Prometheus operator."),
 });
 
 export const values = z.strictObject({
   service: name,
   image: z.string().min(1),
   proxyImage: z.string().min(1).optional().describe("HAProxy, for workloads with a proxy."),
-  files: z.record(z.string(), z.string()).describe("Content of configuration files and programs by name."),
+  files: z.record(z.string(), z.string()).describe("Contents of configuration files and scripts, by name."),
   defaultResources: resources,
   autoscaleAt: z
     .int()
     .min(1)
     .optional()
-    .describe("Percent of the requested CPU, on average, above which there are more pods; default 80."),
+    .describe("Target average CPU utilization of the autoscaler, in percent of the request. Default: 80."),
   priorityClassName: z.string().optional(),
   workloads: z.record(name, workload),
   jobs: z.record(name, pod).optional(),
@@ -298,17 +273,17 @@ export const values = z.strictObject({
     .array(
       z.strictObject({
         port,
-        endPort: port.optional().describe("The last one of a range that begins with `port`."),
+        endPort: port.optional().describe("The last port of a range that begins with `port`."),
         namespace: z.string().optional().describe("Default: anywhere, in and outside the cluster."),
         blocks: z
           .array(z.strictObject({ cidr: z.string().min(1), except: z.array(z.string().min(1)).optional() }))
           .min(1)
           .optional()
-          .describe("Ranges of addresses instead of a namespace, without those in `except`."),
+          .describe("CIDRs instead of a namespace, without those in `except`."),
       }),
     )
     .optional()
-    .describe("What the pods may connect to, beside DNS."),
+    .describe("Destinations that the pods may connect to, besides DNS."),
 });
 
 /** The values of the chart, see charts/openstack-service/values.schema.json. */
@@ -323,17 +298,14 @@ export type ResourceValues = z.input<typeof resources>;
 const files = z
   .record(z.string(), z.union([z.string(), z.record(z.string(), z.string())]))
   .describe(
-    "Content of configuration files and programs by name, or of folders with several; each becomes an immutable ConfigMap.",
+    "Contents of configuration files and scripts, or directories of them, by name. Each becomes an immutable ConfigMap.",
   );
 
 /** Where the schema belongs. */
 export const schemaFile = "charts/openstack-service/values.schema.json";
 
 /** Helm adds it to the values of a chart that another one depends on. */
-const global = z
-  .looseObject({})
-  .optional()
-  .describe("Values of the chart that this one is a part of; unused.");
+const global = z.looseObject({}).optional().describe("Values of the parent chart; unused.");
 
 /** Draft 7 is the one that every Helm version checks. */
 export function schemaText(): string {

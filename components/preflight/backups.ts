@@ -12,7 +12,7 @@ export function checkBackups({ backupKeys }: Pick<Cluster, "backupKeys">, { back
   const literals = keys.map((key) => `--from-literal=${key}=...`).join(" ");
   return [
     {
-      what: `restore points need ${missing.join(" and ")} in the Secret ${secret} of the namespace openstack`,
+      what: `backups need ${missing.join(" and ")} in the Secret openstack/${secret}`,
       remedy: `kubectl create secret generic ${secret} -n openstack ${literals}`,
       blocks: "every update",
     },

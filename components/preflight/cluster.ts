@@ -138,8 +138,8 @@ async function json(kubectl: Kubectl, ...args: string[]): Promise<unknown> {
   } catch {
     // A busy cluster has ended an answer early.
     throw new NoCluster("the cluster cannot be read", {
-      why: `of \`kubectl ${args.join(" ")}\` came ${answer.length} characters, which are no JSON`,
-      remedy: "run this again",
+      why: `\`kubectl ${args.join(" ")}\` returned ${answer.length} characters that are not valid JSON`,
+      remedy: "run the command again",
     });
   }
 }
@@ -202,7 +202,7 @@ export function pendingCertificates(
     const reason = names.includes(unseen?.spec.dnsName)
       ? `${unseen!.spec.dnsName}: ${unseen!.status.reason}`
       : (failed ?? conditions[0])?.message;
-    return [[metadata.name, reason ?? "cert-manager has not begun"]];
+    return [[metadata.name, reason ?? "cert-manager has not started on it"]];
   });
   return Object.fromEntries(pending) as Record<string, string>;
 }

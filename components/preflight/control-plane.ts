@@ -48,7 +48,7 @@ export function checkControlPlane(
 }
 
 const tooFewNodes = (count: number, needed: number): Finding => ({
-  what: `there ${count === 1 ? "is 1 node" : `are ${count} nodes`}, and ${needed} servers of database and queue each need one of their own`,
+  what: `there ${count === 1 ? "is 1 node" : `are ${count} nodes`}, but the ${needed} replicas of MariaDB and RabbitMQ must run on different nodes`,
   remedy: "add nodes; or, for trials, set genestack:footprint to aio",
   blocks: "a first update",
 });

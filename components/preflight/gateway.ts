@@ -24,10 +24,10 @@ export function checkWays(cluster: Given, settings: Settings): Finding[] {
 /** One that nobody gives is no reason to stop an update: it may be what brings it. */
 const checkPending = ({ pendingCertificates }: Given, { domain }: Settings): Finding[] =>
   Object.entries(pendingCertificates).map(([name, reason]) => ({
-    what: `the certificate ${name} is not there yet: ${reason}`,
+    what: `certificate ${name} has not been issued yet: ${reason}`,
     remedy:
-      `lead *.${domain} to the gateway in the DNS, where the authority can reach it; cert-manager asks again by itself, ` +
-      `and \`kubectl describe certificate ${name} -n openstack\` says more`,
+      `point the DNS record *.${domain} at the gateway, so that the CA can reach it; cert-manager retries automatically, ` +
+      `and \`kubectl describe certificate ${name} -n openstack\` has the details`,
     blocks: "nothing",
   }));
 
@@ -58,9 +58,9 @@ function checkCertManager({ certManagers }: Given): Finding[] {
   if (other === undefined) return [];
   return [
     {
-      what: `cert-manager runs already, in the namespace ${other}, and this stack would install another one`,
+      what: `cert-manager already runs in the namespace ${other}, and this stack would install a second one`,
       remedy:
-        "make an issuer there, https://cert-manager.io/docs/configuration, and name it: { issuer: NAME } is for " +
+        "create an issuer (https://cert-manager.io/docs/configuration), and set { issuer: NAME } in " +
         "genestack:gateway.certificate and genestack:internalTls",
       blocks: "every update",
     },
@@ -70,16 +70,16 @@ function checkCertManager({ certManagers }: Given): Finding[] {
 const hasApi = ({ apis }: Given) => apis.includes("gateway.networking.k8s.io");
 
 const noApi: Finding = {
-  what: "genestack:gateway names what makes gateways, and the cluster has no Gateway API",
+  what: "genestack:gateway refers to an existing Gateway or GatewayClass, but the Gateway API is not installed",
   remedy:
-    "install it: https://gateway-api.sigs.k8s.io/implementations; or leave the name away, for Envoy Gateway",
+    "install an implementation (https://gateway-api.sigs.k8s.io/implementations), or omit class and name to install Envoy Gateway",
   blocks: "every update",
 };
 
 const noIssuer = (setting: string): Finding => ({
-  what: `${setting} needs cert-manager, which the cluster has not`,
+  what: `${setting} needs cert-manager, which is not installed`,
   remedy:
-    "install it: https://cert-manager.io/docs/installation; or name no issuer: certificate: { acme: {} } and " +
+    "install it (https://cert-manager.io/docs/installation), or omit the issuer: certificate: { acme: {} } and " +
     "internalTls: true install it",
   blocks: "every update",
 });
@@ -92,15 +92,16 @@ function checkClass(cluster: Given, name: string | undefined): Finding[] {
   return name === undefined
     ? [
         {
-          what: `the cluster makes gateways already, of the classes ${classes}`,
-          remedy: "set genestack:gateway.class to one of them, unless its definitions may be replaced",
+          what: `the cluster already has the GatewayClasses ${classes}`,
+          remedy:
+            "set genestack:gateway.class to one of them, unless this stack may replace the Gateway API CRDs",
           blocks: "nothing",
         },
       ]
     : [
         {
-          what: `there is no GatewayClass ${name}`,
-          remedy: `set genestack:gateway.class to one that there is: ${classes || "none yet"}`,
+          what: `GatewayClass ${name} does not exist`,
+          remedy: `set genestack:gateway.class to an existing one: ${classes || "none yet"}`,
           blocks: "every update",
         },
       ];
@@ -111,14 +112,14 @@ function checkCertificate(secret: string, certificates: Cluster["certificates"],
   if (pem === undefined)
     return [
       {
-        what: `no Secret ${secret} of type kubernetes.io/tls is in the namespace openstack`,
+        what: `the namespace openstack has no Secret ${secret} of type kubernetes.io/tls`,
         remedy: `kubectl create secret tls ${secret} -n openstack --cert=FILE --key=FILE`,
         blocks: "nothing",
       },
     ];
   return faultsOf(pem, hosts).map((fault) => ({
     what: `the certificate in the Secret ${secret} ${fault}`,
-    remedy: "put another one into the Secret",
+    remedy: "replace the certificate in the Secret",
     blocks: "nothing",
   }));
 }
@@ -133,7 +134,7 @@ function faultsOf(pem: string, hosts: string[]): string[] {
   const { validTo } = certificate;
   const others = hosts.filter((host) => certificate.checkHost(host) === undefined);
   return [
-    ...(Date.parse(validTo) < Date.now() ? [`has ended on ${validTo}`] : []),
-    ...(others.length > 0 ? [`is not for ${others.join(", ")}`] : []),
+    ...(Date.parse(validTo) < Date.now() ? [`expired on ${validTo}`] : []),
+    ...(others.length > 0 ? [`is not valid for ${others.join(", ")}`] : []),
   ];
 }

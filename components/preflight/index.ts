@@ -44,28 +44,28 @@ function checkVersion({ major, minor }: Cluster["version"]): Finding[] {
   if (major > oldestMajor! || (major === oldestMajor && minor >= oldestMinor!)) return [];
   return [
     {
-      what: `the cluster runs Kubernetes ${major}.${minor}, and ${oldestMajor}.${oldestMinor} is the oldest that is supported`,
-      remedy: "upgrade it, one minor version after the other",
+      what: `the cluster runs Kubernetes ${major}.${minor}, but the oldest supported version is ${oldestMajor}.${oldestMinor}`,
+      remedy: "upgrade it, one minor version at a time",
       blocks: "a first update",
     },
   ];
 }
 
 const unprivileged: Finding = {
-  what: "you are no administrator of the cluster, and cannot make definitions and roles",
+  what: "you are not a cluster administrator, and cannot create CRDs and roles",
   remedy: "use a kubeconfig with the role cluster-admin",
   blocks: "a first update",
 };
 
 const unmeasured: Finding = {
-  what: "the cluster has no metrics API, without which no service scales",
+  what: "the cluster has no metrics API, which autoscaling needs",
   remedy: "install metrics-server: https://github.com/kubernetes-sigs/metrics-server",
   blocks: "nothing",
 };
 
 /** One line for each, with its remedy. */
 export const textOf = (findings: Finding[]): string =>
-  findings.map(({ what, remedy }) => `\n  - ${what}\n    remedy: ${remedy}`).join("");
+  findings.map(({ what, remedy }) => `\n  - ${what}\n    fix: ${remedy}`).join("");
 
 /**
  * Refuses a cluster on which an update would fail, with all reasons at once, and warns of what the cloud will lack. A
@@ -87,12 +87,12 @@ export async function preflight(
     blocks === "every update" || (isFirst && isPrepared && blocks === "a first update");
   const blocking = findings.filter(blocks);
   if (blocking.length > 0)
-    throw new UserError(`the ${cluster ? "cluster lacks" : "images lack"} what the cloud needs`, {
+    throw new UserError(`the ${cluster ? "cluster does" : "images do"} not meet the cloud's requirements`, {
       why: textOf(blocking),
     });
   // A cloud that runs has been told.
   if (isFirst && findings.length > 0)
-    void pulumi.log.warn(`the cloud will lack something: ${textOf(findings)}`);
+    void pulumi.log.warn(`some requirements are not met: ${textOf(findings)}`);
   return cluster;
 }
 

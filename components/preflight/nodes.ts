@@ -89,10 +89,10 @@ function withoutVolumes(nodes: Cluster["nodes"], settings: Settings, footprint: 
   if (hosts.length < 2) return [];
   return [
     {
-      what: `${hosts.length} nodes run servers, and the volumes of genestack:cinder.backends.${backend} are files on one of them`,
+      what: `there are ${hosts.length} compute nodes, but the volumes of genestack:cinder.backends.${backend} are files on one node`,
       remedy:
-        "set genestack:nova: { compute: { driver: fake } }, for servers that exist in Nova's books only; " +
-        "or name the node of the volumes: { driver: libvirt, virtType: auto, nodes: { kubernetes.io/hostname: NODE } }",
+        "set genestack:nova: { compute: { driver: fake } }, which runs no real instances; " +
+        "or select the node that has the volumes: { driver: libvirt, virtType: auto, nodes: { kubernetes.io/hostname: NODE } }",
       blocks: "every update",
     },
   ];
@@ -104,14 +104,14 @@ function wantedLabels(settings: Settings, footprint: Footprint): Wanted[] {
   const { gateways = footprint.network.gateways } = neutron;
   const hosts = computeLabels(settings, footprint);
   const toProviders: Wanted[] = gateways
-    ? [["neutron", { ...nodes, ...gateways }, "leads to provider networks"]]
+    ? [["neutron", { ...nodes, ...gateways }, "is a gateway to provider networks"]]
     : [];
   const groups = Object.entries(nova.computeGroups ?? {}).map(([name, { label }]): Wanted => [
     ...(["nova", { ...hosts, ...label }] as const),
-    `is of the compute group ${name}`,
+    `is in the compute group ${name}`,
   ]);
   // Compute nodes alone are enough where they have the agents too.
   const networks: Wanted[] =
-    computeNodes && !settings.nodes.network.labels ? [] : [["neutron", nodes, "has networks"]];
-  return [...networks, ...toProviders, ["nova", hosts, "runs servers"], ...groups];
+    computeNodes && !settings.nodes.network.labels ? [] : [["neutron", nodes, "runs the OVN agents"]];
+  return [...networks, ...toProviders, ["nova", hosts, "is a compute node"], ...groups];
 }

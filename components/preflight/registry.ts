@@ -43,8 +43,8 @@ export async function askRegistry(reference: string, login?: Login): Promise<Ans
   } catch (error) {
     return {
       finding: {
-        what: `the registry ${host} does not answer from here (${causeOf(error)})`,
-        remedy: "check its name, and that the nodes reach it",
+        what: `registry ${host} is not reachable from this machine (${causeOf(error)})`,
+        remedy: "check its name, and that the nodes can reach it",
         blocks: "nothing",
       },
     };
@@ -53,7 +53,7 @@ export async function askRegistry(reference: string, login?: Login): Promise<Ans
     return {
       exists: false,
       finding: {
-        what: `there is no image ${reference}`,
+        what: `image ${reference} was not found`,
         remedy: "check its name and tag; `genestack images push` and `mirror` fill a registry of your own",
         blocks: "every update",
       },
@@ -62,8 +62,8 @@ export async function askRegistry(reference: string, login?: Login): Promise<Ans
   if (own && (status === 401 || status === 403))
     return {
       finding: {
-        what: `the registry ${host} refuses the user ${own.username} for ${name}`,
-        remedy: "correct genestack:imageRegistryLogin, or let the user read there",
+        what: `registry ${host} denies user ${own.username} access to ${name}`,
+        remedy: "correct genestack:imageRegistryLogin, or give the user pull access",
         blocks: "every update",
       },
     };

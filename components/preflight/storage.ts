@@ -30,19 +30,19 @@ const isDefault = ({ metadata: { annotations = {} } }: KubeObject) =>
 
 function noClass(name: string, classes: KubeObject[], setting = "storageClass"): Finding {
   const names = classes.map(({ metadata }) => metadata.name).join(", ");
-  const choose = names ? `set genestack:${setting} to one of ${names}` : "install a driver for volumes";
+  const choose = names ? `set genestack:${setting} to one of ${names}` : "install a CSI driver";
   return {
-    what: name ? `there is no StorageClass ${name}` : "there is no default StorageClass",
+    what: name ? `StorageClass ${name} does not exist` : "there is no default StorageClass",
     remedy: name || !names ? choose : `${choose}, or make one the default`,
     blocks: "a first update",
   };
 }
 
 const fixed = ({ metadata: { name } }: KubeObject): Finding => ({
-  what: `volumes of the StorageClass ${name} cannot grow`,
+  what: `StorageClass ${name} does not allow volume expansion`,
   remedy:
-    `kubectl patch storageclass ${name} -p '{"allowVolumeExpansion": true}', where its driver can; ` +
-    "or choose sizes that will do for good",
+    `kubectl patch storageclass ${name} -p '{"allowVolumeExpansion": true}', if its driver supports it; ` +
+    "or choose sizes that you will not need to increase",
   blocks: "nothing",
 });
 
@@ -81,9 +81,9 @@ const forOneNode =
   /(^|\.)(ebs\.csi\.aws\.com|disk\.csi\.azure\.com|pd\.csi\.storage\.gke\.io|cinder\.csi\.openstack\.org|rbd\.csi\.ceph\.com|topolvm\.io|rancher\.io\/local-path)$/;
 
 const unshared = ({ metadata: { name } }: KubeObject): Finding => ({
-  what: `images need a volume that several nodes write to, and the StorageClass ${name} has none`,
+  what: `Glance needs a ReadWriteMany volume, which StorageClass ${name} does not support`,
   remedy:
-    "set genestack:glance.storage.storageClass to a class with ReadWriteMany, such as one of NFS or CephFS; " +
-    "or keep images elsewhere, with genestack:glance.stores",
+    "set genestack:glance.storage.storageClass to a class with ReadWriteMany, such as NFS or CephFS; " +
+    "or store images elsewhere with genestack:glance.stores",
   blocks: "a first update",
 });

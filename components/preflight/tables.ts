@@ -69,8 +69,8 @@ export function checkTables(migrations: Migration[], settings: Settings): Findin
     );
     if (!newer) return [];
     return {
-      what: `${service} is to be ${release}, which cannot read its tables: they are of ${newer.release}`,
-      remedy: "go back with `genestack rollback`, which brings back the data of before as well",
+      what: `${service} ${release} cannot read its database schema, which was migrated to ${newer.release}`,
+      remedy: "use `genestack rollback`, which also restores the earlier schema and data",
       blocks: "every update",
     };
   });

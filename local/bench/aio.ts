@@ -4,10 +4,10 @@ import { down } from "../down";
 import { stateBackend } from "../environment";
 import { project, state } from "../paths";
 import { childrenOf } from "../process-id";
-import { attempt, run } from "../run";
+import { attempt } from "../run";
 import { textOf } from "../text";
 import { up } from "../up";
-import { diskOf, type Figures, memory, mib, succeed, timer } from "./figures";
+import { diskOf, type Figures, memory, mib, stackResources, succeed, timer } from "./figures";
 
 const local = { stack: "aio", cluster: "local" } as const;
 
@@ -21,7 +21,7 @@ export async function measureIdle(figures: Figures, env: Record<string, string>)
   await time("pulumi up --stack aio, nothing to change", () =>
     pulumi("up", "--stack", "aio", "--yes", "--skip-preview"),
   );
-  figures.push(["memory of engine, program and plugins in it, at most", mib(peak())]);
+  figures.push(["peak memory of engine, program and plugins", mib(peak())]);
   await time("pulumi refresh --stack aio", () =>
     pulumi("refresh", "--stack", "aio", "--yes", "--skip-preview"),
   );
@@ -33,15 +33,10 @@ export async function measureIdle(figures: Figures, env: Record<string, string>)
 
 export async function sizes(env: Record<string, string>): Promise<Figures> {
   const file = join(stateBackend("local"), ".pulumi", "stacks", "genestack", "aio.json");
-  const { deployment } = JSON.parse(
-    await run("pulumi", ["stack", "export", "--stack", "aio"], { cwd: project, env }),
-  ) as { deployment: { resources: { type: string }[] } };
-  const objects = deployment.resources.filter(({ type }) => type.startsWith("kubernetes:"));
+  const resources = await stackResources(env);
+  const objects = resources.filter(({ type }) => type.startsWith("kubernetes:"));
   return [
-    [
-      "resources in the state",
-      `${deployment.resources.length}, of them ${objects.length} objects of Kubernetes`,
-    ],
+    ["resources in the state", `${resources.length}, including ${objects.length} Kubernetes objects`],
     ["size of the state", mib(statSync(file).size)],
     ["disk: state of the cluster", await diskOf(state)],
     ...(await memory(env)),

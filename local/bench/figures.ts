@@ -1,4 +1,5 @@
 import { UserError } from "../../components/error";
+import { project } from "../paths";
 import { duration } from "../progress";
 import { attempt, run, type RunResult } from "../run";
 
@@ -15,9 +16,21 @@ export const timer =
     return result;
   };
 
+export async function millisecondsOf(work: () => Promise<unknown>): Promise<number> {
+  const start = Date.now();
+  await work();
+  return Date.now() - start;
+}
+
+/** The resources in the state of `aio`. */
+export async function stackResources(env: Record<string, string>): Promise<{ type: string }[]> {
+  const json = await run("pulumi", ["stack", "export", "--stack", "aio"], { cwd: project, env });
+  return (JSON.parse(json) as { deployment: { resources: { type: string }[] } }).deployment.resources;
+}
+
 export async function succeed(command: Promise<RunResult>): Promise<void> {
   const { code, stdout, stderr } = await command;
-  if (code !== 0) throw new UserError("a command of the bench failed", { why: `${stdout}\n${stderr}` });
+  if (code !== 0) throw new UserError("a benchmark command failed", { why: `${stdout}\n${stderr}` });
 }
 
 export const mib = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(0)} MiB`;

@@ -9,7 +9,7 @@ import { servicesOverlay } from "../services-overlay";
 import { stackSettings } from "../stack";
 import { prepareTools, up } from "../up";
 import { sizes } from "./aio";
-import { type Figures, succeed, timer } from "./figures";
+import { type Figures, millisecondsOf, succeed, timer } from "./figures";
 
 /** What a cloud with further services takes, on a cluster that starts from nothing; `all` stands for all of them. */
 export async function measureServices(figures: Figures, further: string[]): Promise<void> {
@@ -36,10 +36,7 @@ export async function measureServices(figures: Figures, further: string[]): Prom
   figures.push(...(await sizes(env)));
 }
 
-async function previewTime(env: Record<string, string>): Promise<number> {
-  const start = Date.now();
-  await succeed(
-    attempt("pulumi", ["preview", "--stack", "base", "--non-interactive"], { cwd: project, env }),
+const previewTime = (env: Record<string, string>): Promise<number> =>
+  millisecondsOf(() =>
+    succeed(attempt("pulumi", ["preview", "--stack", "base", "--non-interactive"], { cwd: project, env })),
   );
-  return Date.now() - start;
-}

@@ -6,18 +6,12 @@ import { duration } from "../progress";
 import { restartWorkloads } from "../restart";
 import { run } from "../run";
 import { withBareProgram } from "./bare-program";
-import type { Figures } from "./figures";
+import { type Figures, millisecondsOf, stackResources } from "./figures";
 
 type Environment = Record<string, string>;
 
 const pulumi = (env: Environment, ...args: string[]): Promise<string> =>
   run("pulumi", [...args, "--stack=aio", "--non-interactive"], { cwd: project, env });
-
-async function millisecondsOf(work: () => Promise<unknown>): Promise<number> {
-  const start = Date.now();
-  await work();
-  return Date.now() - start;
-}
 
 const ratio = (own: number, baseline: number): string =>
   `${duration(0, own)} / ${duration(0, baseline)} = ${(own / baseline).toFixed(2)}`;
@@ -39,10 +33,7 @@ export async function measureUpdates(figures: Figures, env: Environment): Promis
 }
 
 async function measurePreview(figures: Figures, env: Environment): Promise<void> {
-  const { deployment } = JSON.parse(await pulumi(env, "stack", "export")) as {
-    deployment: { resources: object[] };
-  };
-  const count = deployment.resources.length;
+  const count = (await stackResources(env)).length;
   await withBareProgram(count, env, async (previewBare) => {
     const own = await millisecondsOf(() => pulumi(env, "preview", "--expect-no-changes"));
     figures.push([
@@ -64,7 +55,7 @@ async function measureOption(options: Record<string, number>, env: Environment):
   const rolled = [...(await podTemplates(env))].flatMap(([name, template]) =>
     template === before.get(name) ? [] : name,
   );
-  const restart = await millisecondsOf(() => restartWorkloads(rolled, env));
+  const restart = await millisecondsOf(() => restartWorkloads(rolled, { env }));
   return `${ratio(update, restart)}; workloads: ${rolled.length}`;
 }
 

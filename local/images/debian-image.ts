@@ -71,7 +71,7 @@ async function filesForPython(image: DebianImage): Promise<Record<string, string
 /** The tag names a series; an image that holds another one must not carry it. */
 function versionCheck(version: { package: string; series: string }): string {
   const query = `dpkg-query --admindir="$1/var/lib/dpkg" --show --showformat='\${Version}' ${version.package}`;
-  const remedy = "remedy: name the served series in releases/images.ts and local/images/definitions.ts";
+  const remedy = "fix: name the served series in releases/images.ts and local/images/definitions.ts";
   const message = `${version.package} is $v, expected ${version.series}; ${remedy}`;
   return `v=$(${query}); case "\${v#*:}" in ${version.series}.*) ;; *) echo "${message}" >&2; exit 1;; esac`;
 }

@@ -11,7 +11,7 @@ export function sourcesOf(suite: string): string {
   const security = mirrors.find((mirror) => /\/debian-security\/?$/.test(mirror));
   if (!main)
     throw new UserError("no Debian mirror is configured on this machine", {
-      remedy: "name one in /etc/apt/sources.list.d/debian.sources",
+      remedy: "add one to /etc/apt/sources.list.d/debian.sources",
     });
   const lines = [`deb ${main} ${suite} main`, `deb ${main} ${suite}-updates main`];
   if (security) lines.push(`deb ${security} ${suite}-security main`);

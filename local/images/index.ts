@@ -48,11 +48,11 @@ export function imagesToBuild(references: string[]): (ProgramImage | DebianImage
     const tags = known.flatMap((one) =>
       one.reference.startsWith(name) ? one.reference.slice(name.length) : [],
     );
-    throw new UserError(`there is nothing to build ${reference} from`, {
+    throw new UserError(`this project cannot build ${reference}`, {
       remedy:
         tags.length > 0
-          ? `set the release to one that can be built: ${tags.join(", ")}; or set image to one of another registry`
-          : "set image to one of another registry",
+          ? `set the release to one that it builds: ${tags.join(", ")}; or set image to an image in another registry`
+          : "set image to an image in another registry",
     });
   });
 }

@@ -70,7 +70,7 @@ export type Source = { archive: string } | { reference: string; digest: string }
 export async function copyImage(source: Source, target: string, insecure: boolean): Promise<boolean> {
   const digest = "archive" in source ? await digestOf(source.archive) : source.digest;
   if ((await manifestOf(target, insecure))?.digest === digest) {
-    console.log(`  ${target} is there`);
+    console.log(`  ${target} is up to date`);
     return false;
   }
   await step(`copy ${target}`, () => copy(source, target, insecure));
@@ -103,31 +103,31 @@ const tls = (side: string, reference: string, insecure: boolean) =>
 
 /** What registries and the way to them are known to say, the most telling first. */
 const causes: [said: RegExp, what: string, remedy: string][] = [
-  [/server gave HTTP response to HTTPS/, "speaks plain HTTP", "--insecure, where nobody can listen in"],
+  [/server gave HTTP response to HTTPS/, "uses plain HTTP", "pass --insecure, on a trusted network only"],
   [
     /x509|certificate/,
     "has a certificate that is not trusted",
-    "put the authority's certificate into /etc/containers/certs.d/HOST/ca.crt",
+    "put its CA certificate in /etc/containers/certs.d/HOST/ca.crt",
   ],
-  [/toomanyrequests|rate limit/i, "has had too many requests", "log in with `skopeo login HOST`, or wait"],
+  [/toomanyrequests|rate limit/i, "is rate limiting requests", "log in with `skopeo login HOST`, or wait"],
   [
     refusal,
-    "refuses access",
-    "check the name, and log in as a user who may use it: skopeo login HOST, or docker login HOST",
+    "denies access",
+    "check the name, and log in as a user with access: skopeo login HOST, or docker login HOST",
   ],
   [
     /unauthorized|authentication required|username/i,
-    "wants a log-in, or another one",
+    "requires valid credentials",
     "skopeo login HOST, or docker login HOST",
   ],
   [
     /name unknown|StatusCode: 404/,
-    "has no such repository, and makes none by itself",
-    "make it there, or name another folder",
+    "has no such repository, and does not create one on push",
+    "create the repository, or use another path",
   ],
   [
     /dial tcp|no such host|timeout|deadline|EOF|connection/i,
-    "does not answer",
+    "does not respond",
     "check its name and port, and the network",
   ],
 ];

@@ -26,14 +26,14 @@ export function localCloud(stack: string, outputs: Record<string, unknown>, name
   const endpoints = (outputs.endpoints ?? {}) as Record<string, string>;
   if (!endpoints.keystone)
     throw new UserError(`the stack ${stack} has no cloud to put load on`, {
-      why: "its outputs name no endpoint of Keystone",
+      why: "its outputs have no Keystone endpoint",
       remedy: `make up STACK=${stack}, or another STACK`,
     });
   const elsewhere = Object.entries(endpoints).filter(
     ([, url]) => ![network.machine, ...names].includes(new URL(url).hostname),
   );
   if (elsewhere.length > 0)
-    throw new UserError("load is for the cloud of the local cluster only", {
+    throw new UserError("make load works only with the local cluster", {
       why: `${elsewhere.map(([name, url]) => `${name} is at ${url}`).join(", ")}, and not at ${network.machine}`,
       remedy: "make up, on the local cluster",
     });

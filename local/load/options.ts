@@ -57,7 +57,7 @@ export function loadOptions(args: string[]): LoadOptions {
   const chosen = [...new Set(values.services.split(/[\s,]+/).filter(Boolean))];
   for (const name of chosen)
     if (!(services as readonly string[]).includes(name))
-      mistakes.push(`SERVICES: there are no clients for "${name}"${didYouMean(name, services)}`);
+      mistakes.push(`SERVICES: cannot generate load for "${name}"${didYouMean(name, services)}`);
   const options = {
     stack: values.stack || "aio",
     clients: number("CLIENTS", values.clients),

@@ -77,11 +77,11 @@ export function withoutDisk({ name }: Node, loopDevices: boolean): UserError {
   const again = "make destroy, which deletes the cluster's data, and then make up NODES=3";
   if (loopDevices)
     return new UserError(`${name} has no disk of its own`, {
-      why: "its volumes were made in a folder of the machine's",
+      why: "its volumes were created in a directory of this machine",
       remedy: again,
     });
   return new UserError("this kernel cannot give a node a disk of its own", {
-    why: "it has no loop devices (CONFIG_BLK_DEV_LOOP), or /dev/loop-control is not here",
-    remedy: `a kernel that has them, and ${again}; genestack local node partition works without`,
+    why: "it has no loop devices (CONFIG_BLK_DEV_LOOP), or /dev/loop-control is missing",
+    remedy: `use a kernel with loop devices, and run ${again}; genestack local node partition does not need them`,
   });
 }

@@ -24,9 +24,9 @@ export async function evictPods(node: string, atOnce = availableParallelism()): 
     const left = all.filter((pod) => mustLeave(pod, node));
     if (left.length === 0) return;
     if (Date.now() > start + patience * 1000)
-      throw new UserError(`pods have not left ${node} within ${patience} s`, {
+      throw new UserError(`pods were not evicted from ${node} within ${patience} s`, {
         why: left
-          .map(({ metadata: { name } }) => `${name}: ${refusals.get(name) ?? "has not ended"}`)
+          .map(({ metadata: { name } }) => `${name}: ${refusals.get(name) ?? "has not terminated"}`)
           .join("\n  "),
         remedy: "kubectl get pods,poddisruptionbudgets --all-namespaces",
       });

@@ -52,7 +52,7 @@ export const slowNode = (number: string, milliseconds: number) =>
       if (/kind is unknown/.test(stderr))
         throw new UserError("this kernel cannot delay packets", {
           why: "it has no netem (CONFIG_NET_SCH_NETEM), neither built in nor as a module",
-          remedy: "a kernel that has it; genestack local node partition works without",
+          remedy: "use a kernel with netem; genestack local node partition does not need it",
         });
       if (code !== 0) throw new UserError(`cannot slow ${node.name}`, { why: stderr.trim() });
     }
@@ -104,13 +104,16 @@ async function onLocalNode(
 /** Whoever has the environment of another cluster, or starts this from another checkout, means other nodes. */
 export function refuseOtherClusters(current: string | undefined): void {
   if (current && resolve(current) !== kubeconfig)
-    throw new UserError("this is for the nodes of the local cluster, and KUBECONFIG names another one", {
-      why: current,
-      remedy: ". .genestack/env, or unset KUBECONFIG",
-    });
+    throw new UserError(
+      "this command works only on the local cluster, and KUBECONFIG points to another one",
+      {
+        why: current,
+        remedy: ". .genestack/env, or unset KUBECONFIG",
+      },
+    );
   const other = otherCheckout();
   if (other)
-    throw new UserError("the local cluster that runs is that of another checkout", {
+    throw new UserError("the running local cluster belongs to another checkout", {
       why: other,
       remedy: `${other}/cli/genestack local node --help`,
     });
@@ -128,5 +131,5 @@ export function chooseNode(nodes: Node[], number: string): Node {
     });
   const node = nodes.find((one) => number === one.name || number === numberOf(one));
   if (node) return node;
-  throw new UserError(`there is no node "${number}"`, { remedy: nodes.map(numberOf).join(", ") });
+  throw new UserError(`node "${number}" does not exist`, { remedy: nodes.map(numberOf).join(", ") });
 }

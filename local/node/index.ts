@@ -61,7 +61,7 @@ export const clusterIsThere = (): boolean => clusterRuns() || processesOf(cluste
 /** Stops the cluster: no process, mount, interface or rule stays; the data does. Another checkout's is left alone. */
 export async function stopCluster(): Promise<void> {
   const other = otherCheckout();
-  if (other) return console.log(`  the cluster that runs is that of ${other}`);
+  if (other) return console.log(`  the running cluster belongs to ${other}`);
   // `make up` installs it before it starts anything, and what follows needs it.
   if ((await attempt("sh", ["-c", "command -v nft"])).code !== 0)
     return console.log("  no cluster was started here");
@@ -82,7 +82,7 @@ export function clusterStatus(): string {
   const nodes = clusterNodes();
   return names
     .map((name) => {
-      if (!pidOf(name)) return `${name.padEnd(26)}dead; remedy: make up`;
+      if (!pidOf(name)) return `${name.padEnd(26)}dead; fix: make up`;
       const node = nodes.find((one) => one.name === name);
       return `${name.padEnd(26)}running, process ${pidOf(name)}${node ? failuresOf(node) : ""}`;
     })
@@ -92,9 +92,9 @@ export function clusterStatus(): string {
 /** What was done to a node that `heal` undoes, as the end of its line. */
 function failuresOf(node: Node): string {
   const failures = [
-    ...(isDisconnected(node) ? ["cut off"] : []),
+    ...(isDisconnected(node) ? ["partitioned"] : []),
     ...(isFilled(node) ? ["its disk is full"] : []),
   ];
   if (failures.length === 0) return "";
-  return `, ${failures.join(", ")}; remedy: genestack local node heal ${numberOf(node)}`;
+  return `, ${failures.join(", ")}; fix: genestack local node heal ${numberOf(node)}`;
 }

@@ -21,7 +21,7 @@ export async function leadNames(names: string[]): Promise<void> {
   for (const name of names) {
     const { address } = await lookup(name, 4);
     if (address !== network.machine)
-      throw new UserError(`${name} leads to ${address}, and not to the local cluster at ${network.machine}`, {
+      throw new UserError(`${name} resolves to ${address}, not to the local cluster at ${network.machine}`, {
         why: `another line of ${hosts} has the name`,
         remedy: "remove that line, or set another genestack:domain",
       });

@@ -130,7 +130,7 @@ export async function cutPower(node: Node): Promise<void> {
   const end = Date.now() + 20_000;
   while (running().length > 0) {
     if (Date.now() > end)
-      throw new UserError(`processes of ${node.name} do not end`, { why: running().join(", ") });
+      throw new UserError(`processes of ${node.name} do not terminate`, { why: running().join(", ") });
     running().forEach(kill);
     await sleep(0.1);
   }

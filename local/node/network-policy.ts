@@ -49,7 +49,7 @@ export async function startNetworkPolicy(node: Node): Promise<void> {
   if (probe.code !== 0)
     return console.warn(
       `  warning: NetworkPolicies are not enforced on ${node.name}: ${probe.stderr.trim().split("\n")[0]}\n` +
-        "  remedy: use a kernel with ip_set, xt_set, xt_physdev, xt_NFLOG and br_netfilter",
+        "  fix: use a kernel with ip_set, xt_set, xt_physdev, xt_NFLOG and br_netfilter",
     );
   await run(...onNode(node, "sysctl", ["-qw", filterBridges]));
   const args = [
@@ -79,5 +79,5 @@ export async function removePolicySets(): Promise<void> {
     if ((await attempt("ipset", ["restore"], { input })).code === 0) return;
     await sleep(0.2);
   }
-  console.warn("  warning: ipsets of the NetworkPolicy controller are still in use; remedy: make down");
+  console.warn("  warning: ipsets of the NetworkPolicy controller are still in use; fix: make down");
 }

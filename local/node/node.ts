@@ -87,7 +87,7 @@ export function nodesToStart(asked: number | undefined, kept: number | undefined
   const nodes = asked ?? Math.max(kept ?? 1, least);
   if (kept === undefined || nodes === kept) return nodes;
   throw new UserError(`NODES=${nodes}, but the local cluster has ${kept} node${kept > 1 ? "s" : ""}`, {
-    why: "data, certificates and addresses belong to that number",
+    why: "its data, certificates and addresses depend on that number",
     remedy: `make up NODES=${kept}, or make destroy, which deletes its data, and then make up NODES=${nodes}`,
   });
 }

@@ -35,7 +35,7 @@ export async function podsRunAgain(since: number): Promise<void> {
   const waiting = async () =>
     (await pods()).filter((pod) => !runsAgain(pod, since)).map(({ metadata }) => metadata.name);
   if ((await waiting()).length === 0) return;
-  await step("start the pods again", async () => {
+  await step("restart the pods", async () => {
     const end = Date.now() + patience * 1000;
     while (Date.now() < end && (await waiting()).length > 0) await sleep(1);
   });

@@ -70,7 +70,7 @@ export function startProcess(
   child.on("error", () => undefined);
   closeSync(log);
   if (child.pid === undefined)
-    throw new UserError(`cannot start ${basename(command)}`, { remedy: `is ${command} there?` });
+    throw new UserError(`cannot start ${basename(command)}`, { remedy: `check that ${command} exists` });
   writeFileSync(join(pids, name), JSON.stringify(processId(child.pid) ?? { pid: child.pid }));
   child.unref();
 }
@@ -104,7 +104,7 @@ export async function ready(name: string, seconds: number, check: () => Promise<
   while (!(await check().catch(() => false))) {
     const died = pidOf(name) === undefined;
     if (died || Date.now() > end)
-      throw new UserError(`${name} ${died ? "ended at its start" : `is not ready after ${seconds} s`}`, {
+      throw new UserError(`${name} ${died ? "exited during startup" : `is not ready after ${seconds} s`}`, {
         why: `\n${tail(logOf(name))}`,
         remedy: `see ${logOf(name)}`,
       });

@@ -24,7 +24,7 @@ export function parseExcludes(text: string, file = "exclude.txt"): Exclude[] {
     } catch {
       // Told as what has no reason is.
     }
-    throw new UserError(`${file}, line ${index + 1} is no entry`, {
+    throw new UserError(`${file}, line ${index + 1} is not a valid entry`, {
       why: line,
       remedy: "<regular expression>  # <reason>",
     });
@@ -35,8 +35,8 @@ export function parseExcludes(text: string, file = "exclude.txt"): Exclude[] {
 export function matchExcludes(excludes: Exclude[], tests: string[]): Exclude[] {
   const idle = excludes.find(({ pattern }) => !tests.some((test) => pattern.test(test)));
   if (idle)
-    throw new UserError(`what is excluded: ${idle.pattern.source} matches no test`, {
-      remedy: "correct it, or take it away",
+    throw new UserError(`the exclusion ${idle.pattern.source} matches no test`, {
+      remedy: "correct or remove it",
     });
   return excludes;
 }

@@ -93,7 +93,7 @@ export function chooseSets(asked: string[], tests: string[], types: string[] = [
   const missing = absent.find(({ name }) => asked.includes(name));
   if (missing)
     throw new UserError(`the cloud has no service of type ${missing.name}`, {
-      remedy: "name it in genestack:services, and run make up",
+      remedy: "add it to genestack:services, and run make up",
     });
   return asked.map((name) => allSets.find((set) => set.name === name) ?? matching(name, tests));
 }

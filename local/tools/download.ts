@@ -18,6 +18,7 @@ export interface Release {
   files?: string[];
   /** An executable and arguments that must succeed on this machine. */
   probe: [string, ...string[]];
+  probeEnv?: Record<string, string>;
 }
 
 /** Seconds until a server that does not answer counts as unreachable, and until a download must be complete. */
@@ -61,7 +62,7 @@ async function unpack(response: Response, release: Release, draft: string): Prom
   ]);
   await rm(archive);
   const [executable, ...args] = probe;
-  await run(join(draft, executable), args, { env: { PULUMI_SKIP_UPDATE_CHECK: "true" }, timeout: 60 });
+  await run(join(draft, executable), args, { env: release.probeEnv, timeout: 60 });
 }
 
 async function request(url: string): Promise<Response | undefined> {

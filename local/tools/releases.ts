@@ -8,6 +8,7 @@ export const pulumiRelease: Release = {
   checksum: "1e38f0fb69a14a326cf3acfaf975770e8de5d0771042f26292f0013d237b8393",
   folder: "pulumi",
   probe: ["pulumi", "version"],
+  probeEnv: { PULUMI_SKIP_UPDATE_CHECK: "true" },
 };
 
 export const helmRelease: Release = {

@@ -42,7 +42,7 @@ export function checkEnvironment(files: FileCheck[], variables: Variable[]): Fin
     if (value === undefined || value.includes("$(")) return [];
     if (type.secret)
       return [
-        { ...found, message: "would be a secret in plain text", remedy: "take it from a Secret (valueFrom)" },
+        { ...found, message: "is a secret in plain text", remedy: "read it from a Secret (valueFrom)" },
       ];
     const wrong = checkText(type, value);
     return wrong ? [{ ...found, value: shown(value), message: wrong }] : [];
@@ -55,7 +55,7 @@ function explain(files: FileCheck[], name: string, options: Map<string, Option>)
       const at = old.lastIndexOf(".");
       if (environmentName(old.slice(0, at), old.slice(at + 1)) !== name) continue;
       const [group, option] = now!.before[0]!;
-      return `is a deprecated name, which only files may use; the variable is ${environmentName(group, option)} now`;
+      return `is a deprecated name, which works only in files; use ${environmentName(group, option)}`;
     }
   const group = name.slice(0, name.indexOf("__") + 2);
   const rest = (full: string) => full.slice(group.length);

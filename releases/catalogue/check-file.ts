@@ -115,12 +115,12 @@ function checkKnown(check: FileCheck, group: string, option: string, value: Valu
 function deprecation({ deprecated }: Option): string | undefined {
   if (deprecated === undefined) return undefined;
   const since = deprecated === true ? "" : ` since ${deprecated}`;
-  return `is deprecated for removal${since}: it does nothing soon, or already`;
+  return `is deprecated for removal${since}, and may already have no effect`;
 }
 
 function commentIn(value: Value): string | undefined {
   if (!("commented" in value && value.commented)) return undefined;
-  return "oslo.config takes the comment for a part of the value; write it on a line of its own";
+  return "oslo.config reads the comment as part of the value; put it on its own line";
 }
 
 /** keystoneauth loads what `auth_type` names, where it comes with `auth_section`. */
@@ -143,14 +143,14 @@ function checkFormer(
   const names = former.map(({ name }) => name).join(", ");
   const at = shownAt(group, option, value, former[0]!.type);
   const wrong = checkValue(former[0]!.type, value);
-  if (wrong) return [finding(check, { ...at, message: `${wrong}; its name is ${names} now` })];
+  if (wrong) return [finding(check, { ...at, message: `${wrong}; it was renamed to ${names}` })];
   const winners = former.map((one) => one.before.find(([g, o]) => isSet(check, g, o)));
   if (winners.every((winner) => winner !== undefined) && former[0]!.type.type !== "multi") {
     const [winnerGroup, winnerOption] = winners[0]!;
-    const message = `has no effect, for it is a deprecated name of ${names}, and [${winnerGroup}] ${winnerOption} is set`;
+    const message = `has no effect, because it is a deprecated name of ${names}, and [${winnerGroup}] ${winnerOption} is set`;
     return [finding(check, { ...at, message, remedy: "remove one of them" })];
   }
-  const message = `is a deprecated name, the option is ${names} now`;
+  const message = `is a deprecated name of ${names}`;
   return [finding(check, { ...at, severity: "warning", message })];
 }
 
@@ -162,9 +162,9 @@ function checkValue(type: Option, value: Value): string | undefined {
   if ("typed" in value) return checkTyped(type, value.typed);
   const { texts } = value;
   if (texts.length > 1 && type.type !== "multi")
-    return `is given ${texts.length} times, of which only the last counts; remove the others`;
+    return `is set ${texts.length} times, and only the last one counts; remove the others`;
   const wrong = texts.map((text) => checkText(type, text)).find((found) => found !== undefined);
-  return wrong && value.commented ? `${wrong}; write the comment on a line of its own` : wrong;
+  return wrong && value.commented ? `${wrong}; put the comment on its own line` : wrong;
 }
 
 function secretIn(
@@ -182,8 +182,9 @@ function secretFinding(check: Where, group: string, option: string): Finding {
   return finding(check, {
     group,
     option,
-    message: "would be a secret in plain text: configuration files lie in ConfigMaps, which many may read",
-    remedy: `put it into a Secret, and with a patch into the environment variable ${environmentName(group, option)}`,
+    message:
+      "is a secret in plain text: configuration files are stored in ConfigMaps, which are widely readable",
+    remedy: `store it in a Secret, and use a patch to set the environment variable ${environmentName(group, option)} from it`,
   });
 }
 

@@ -25,7 +25,7 @@ export function checkPolicies(subject: PolicySubject, from: PolicyCatalogue = po
   if (!known) return [{ ...about, message: `${service} has no policies of its own` }];
   const checks = new Map<string, PolicyCheck[]>();
   const findings: Partly[] = readsAnother(subject)
-    ? [{ message: "takes the place of the file that [oslo_policy] policy_file names; remove one of them" }]
+    ? [{ message: "replaces the file in [oslo_policy] policy_file; remove one of them" }]
     : [];
   for (const [name, text] of Object.entries(policies)) {
     const parsed = parsePolicy(text);
@@ -34,7 +34,7 @@ export function checkPolicies(subject: PolicySubject, from: PolicyCatalogue = po
       findings.push({
         option: name,
         value: shown(text),
-        message: `${parsed.wrong}; ${service} would refuse everybody`,
+        message: `${parsed.wrong}; ${service} would deny every request`,
       });
   }
   if (known.releases.includes(release)) {
@@ -47,7 +47,7 @@ export function checkPolicies(subject: PolicySubject, from: PolicyCatalogue = po
   } else
     findings.push({
       severity: "warning",
-      message: `the rules of ${service} ${release} are not known and not checked; known are those of ${known.releases.join(", ")}`,
+      message: `the policies of ${service} ${release} are unknown and were not checked; known releases: ${known.releases.join(", ")}`,
     });
   return findings.map((found) => ({ ...about, ...found }));
 }
@@ -79,7 +79,7 @@ function aboutName(given: Given, name: string): Partly[] {
   const { deprecated } = rules.get(name) ?? {};
   if (deprecated) {
     const since = deprecated === true ? "" : ` since ${deprecated}`;
-    const message = `is deprecated for removal${since}: it does nothing soon, or already`;
+    const message = `is deprecated for removal${since}, and may already have no effect`;
     return [{ severity: "warning", option: name, message }];
   }
   const isAlias = [...checks.keys()].some(
@@ -92,10 +92,10 @@ function aboutName(given: Given, name: string): Partly[] {
       ? [
           {
             option: name,
-            message: `has no effect: it is a deprecated name of ${all}, for which there is a policy`,
+            message: `has no effect: it is a deprecated name of ${all}, which has its own policy`,
           },
         ]
-      : [{ severity: "warning", option: name, message: `is a deprecated name, the rule is ${all} now` }];
+      : [{ severity: "warning", option: name, message: `is a deprecated name of ${all}` }];
   }
   if (rules.has(name) || isAlias || isAttribute(given, name)) return [];
   const having = known.releases.filter((one) =>
@@ -103,7 +103,7 @@ function aboutName(given: Given, name: string): Partly[] {
   );
   const message =
     existsWhen({ service, releases: known.releases }, release, having) ??
-    `is no rule of ${service} ${release}, and no other rule refers to it${didYouMean(name, rules.keys())}`;
+    `is not a rule of ${service} ${release}, and no other rule refers to it${didYouMean(name, rules.keys())}`;
   return [{ option: name, message }];
 }
 
@@ -131,7 +131,7 @@ function aboutChecks(given: Given, name: string): Partly[] {
     if (form && !form.test(match))
       findings.push({
         option: name,
-        message: `${service} does not start with a check "${kind}" of another form than ${example}`,
+        message: `${service} does not start unless a "${kind}" check has the form ${example}`,
       });
   }
   const circle = circleOf(given, [name]);
@@ -141,7 +141,7 @@ function aboutChecks(given: Given, name: string): Partly[] {
     findings.push({
       severity: "warning",
       option: name,
-      message: `is for tokens of a ${scopes.join(" or ")}, which have no system_scope`,
+      message: `applies to ${scopes.join(" or ")} tokens, which have no system_scope`,
     });
   return findings;
 }
@@ -149,7 +149,7 @@ function aboutChecks(given: Given, name: string): Partly[] {
 function explainReference(given: Given, name: string): string {
   const { service, release, rules, checks } = given;
   const [successor] = successorsOf(given, name);
-  if (successor) return `refers to "${name}", a deprecated name; the rule is ${successor} now`;
+  if (successor) return `refers to "${name}", a deprecated name of ${successor}`;
   const near = didYouMean(name, [...rules.keys(), ...checks.keys()]);
   return `refers to "${name}", which is neither a rule of ${service} ${release} nor among these policies${near}`;
 }

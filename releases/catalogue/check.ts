@@ -118,7 +118,7 @@ function releaseUnknown(
   file?: string,
 ): Finding[] {
   if (!known || file === undefined || known.releases.includes(release)) return [];
-  const message = `the options of ${service} ${release} are not known and not checked; known are ${known.releases.join(", ")}`;
+  const message = `the options of ${service} ${release} are unknown and were not checked; known releases: ${known.releases.join(", ")}`;
   return [{ severity: "warning", service, file, message }];
 }
 

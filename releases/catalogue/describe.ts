@@ -5,11 +5,11 @@ const plural: Partial<Record<OptionType["type"], string>> = {
   integer: "integers",
   float: "numbers",
   port: "ports",
-  string: "texts",
+  string: "strings",
   ip: "IP addresses",
-  hostname: "host names",
-  "host-address": "host names or IP addresses",
-  "host-domain": "host names or IP addresses",
+  hostname: "hostnames",
+  "host-address": "hostnames or IP addresses",
+  "host-domain": "hostnames or IP addresses",
   uri: "URIs",
   range: "ranges",
 };
@@ -37,10 +37,10 @@ export function describeType(type: OptionType): string {
     case "ip":
       return `an IP${type.version ? `v${type.version}` : ""} address`;
     case "hostname":
-      return "a host name";
+      return "a hostname";
     case "host-address":
     case "host-domain":
-      return `a host name or an IP${type.version ? `v${type.version}` : ""} address`;
+      return `a hostname or an IP${type.version ? `v${type.version}` : ""} address`;
     case "uri":
       return `a URI${type.schemes ? ` of scheme ${type.schemes.join(", ")}` : ""} with a host${length(type)}`;
     case "other":
@@ -57,14 +57,14 @@ const most = ({ type }: OptionType) => (type === "port" ? 65535 : undefined);
 const sensible = (limit?: number) => (Math.abs(limit ?? 0) < Number.MAX_SAFE_INTEGER ? limit : undefined);
 
 const bounds = (min?: number, max?: number) =>
-  `${min === undefined ? "" : ` from ${min}${max === undefined ? " on" : ""}`}${max === undefined ? "" : ` ${min === undefined ? "up " : ""}to ${max}`}`;
+  `${min === undefined ? "" : ` from ${min}${max === undefined ? " up" : ""}`}${max === undefined ? "" : ` ${min === undefined ? "up " : ""}to ${max}`}`;
 
 const length = ({ maxLength }: { maxLength?: number }) =>
   maxLength ? ` of at most ${maxLength} characters` : "";
 
 function describeString(type: OptionType & { type: "string" }): string {
   if (type.choices) return `one of ${type.choices.map((choice) => choice || '""').join(", ")}`;
-  return `a text${type.pattern ? ` that matches ${type.pattern}` : ""}${length(type)}`;
+  return `a string${type.pattern ? ` that matches ${type.pattern}` : ""}${length(type)}`;
 }
 
 function describeItems(type: OptionType): string {

@@ -26,9 +26,9 @@ export const warningsOf = (findings: Finding[]) => findings.filter(({ severity }
 export function refuse(what: string, findings: Finding[]): void {
   const errors = errorsOf(findings);
   if (errors.length === 0) return;
-  throw new UserError(`${what} has ${errors.length === 1 ? "a mistake" : `${errors.length} mistakes`}`, {
+  throw new UserError(`${what} has ${errors.length === 1 ? "an error" : `${errors.length} errors`}`, {
     why: `\n  - ${errors.map(findingText).join("\n  - ")}`,
-    remedy: `correct them; what is right although it is not known here can stand under unchecked instead of config`,
+    remedy: `correct them; set valid options that this project does not know under unchecked instead of config`,
   });
 }
 

@@ -42,7 +42,7 @@ export function parseIni(given: string): Ini {
     const line = raw.trimEnd();
     if (/^[ \t]/.test(line)) {
       if (value) value.push(line.trimStart());
-      else fail("continues no option");
+      else fail("is indented, but does not continue an option");
       continue;
     }
     finish();
@@ -51,15 +51,15 @@ export function parseIni(given: string): Ini {
     if (line === "" || /^[#;]/.test(line)) continue;
     if (line.startsWith("[")) {
       const name = line.slice(1, -1);
-      if (!line.endsWith("]") || name === "") fail("is no [group]");
+      if (!line.endsWith("]") || name === "") fail("is not a valid [group] header");
       else groups.set(name, (group = groups.get(name) ?? emptyGroup(name, index + 1)));
       continue;
     }
     const at = line.search(/[:=]/);
     const option = line.slice(0, at).trim();
     if (at < 0) fail('has neither "=" nor ":"');
-    else if (option === "") fail("has no name of an option");
-    else if (!group) fail("stands before the first [group]");
+    else if (option === "") fail("has no option name");
+    else if (!group) fail("comes before the first [group]");
     else {
       const given = line.slice(at + 1).trim();
       const lines = (value = [unquoted(given)]);

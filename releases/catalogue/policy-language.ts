@@ -19,7 +19,7 @@ export function parsePolicy(text: string): ParsedPolicy {
   for (const word of wordsOf(text)) {
     const joins = /^(and|or)$/i.test(word);
     if (complete) {
-      if (word === ")" && depth === 0) return { wrong: 'there is a ")" without its "("' };
+      if (word === ")" && depth === 0) return { wrong: 'a ")" has no matching "("' };
       if (word !== ")" && !joins) return { wrong: `"and" or "or" is missing before "${word}"` };
       if (word === ")") depth -= 1;
       complete = !joins;
@@ -33,7 +33,7 @@ export function parsePolicy(text: string): ParsedPolicy {
     }
   }
   if (!complete) return { wrong: "a check is missing at its end" };
-  return depth > 0 ? { wrong: 'there is a "(" without its ")"' } : { checks };
+  return depth > 0 ? { wrong: 'a "(" has no matching ")"' } : { checks };
 }
 
 /** Parentheses are words of their own at the ends of others only: `%(project_id)s` has its own. */
@@ -47,7 +47,8 @@ function wordsOf(text: string): string[] {
 function parseCheck(word: string): PolicyCheck | string {
   if (word === "!" || word === "@") return { kind: word, match: "" };
   const [, kind, match] = /^([^:]+):(.+)$/.exec(word) ?? [];
-  if (!kind || !match || /^(['"]).*\1$/.test(word)) return `"${word}" is no check such as role:admin`;
+  if (!kind || !match || /^(['"]).*\1$/.test(word))
+    return `"${word}" is not a valid check such as role:admin`;
   // Python puts attributes of what is asked for in their place, and fails at any other percent sign.
   if (kind !== "rule" && match.replaceAll(/%%|%\([^()]+\)s/g, "").includes("%"))
     return `"${word}" has a "%" that does not begin a name such as %(project_id)s`;

@@ -81,7 +81,7 @@ function checkItems(type: OptionType & { type: "list" | "multi" }, value: unknow
   const result = parseValue(type, writeValue(type, value));
   if ("error" in result) return result.error;
   const commas = (result.value as unknown[]).length !== value.length;
-  return commas ? "must be a list whose items hold no commas, which stand between the items" : undefined;
+  return commas ? "must be a list whose items contain no commas, which are the separator" : undefined;
 }
 
 const splitItems = (text: string) =>
@@ -99,12 +99,13 @@ function checkPairs(type: OptionType & { type: "dict" }, value: unknown): string
   for (const [key, one] of Object.entries(value)) {
     const wrong = checkTyped(type.values, one);
     if (wrong) return `the value of ${JSON.stringify(key)} ${wrong}`;
-    if (/[:,]|^\s*$/.test(key)) return `the key ${JSON.stringify(key)} must not be empty nor hold ":" or ","`;
+    if (/[:,]|^\s*$/.test(key))
+      return `the key ${JSON.stringify(key)} must not be empty or contain ":" or ","`;
   }
   const result = parseValue(type, writeValue(type, value));
   if ("error" in result) return result.error;
   const pairs = Object.keys(result.value as object).length;
-  return pairs === Object.keys(value).length ? undefined : "must be a dict whose values hold no commas";
+  return pairs === Object.keys(value).length ? undefined : "must be a dict whose values contain no commas";
 }
 
 /** For a name among names, such as a plugin's. */

@@ -124,14 +124,14 @@ async function findings(changed: Record<string, unknown>): Promise<string> {
 test("genestack check names unschedulable nodes, with the fix", async () => {
   const said = await findings({ "genestack:nodes": {} });
   assert.match(said, /can be scheduled on 0 of 3 nodes, and need 3: tainted dedicated=openstack:NoSchedule/);
-  assert.match(said, /remedy: add .*"dedicated".* to genestack:nodes\.controlPlane\.tolerations/);
+  assert.match(said, /fix: add .*"dedicated".* to genestack:nodes\.controlPlane\.tolerations/);
 });
 
 test("genestack check names a wrong cluster domain, with the fix", async () => {
   const said = await findings({ "genestack:clusterDomain": "cluster.local" });
   assert.match(
     said,
-    /the cluster domain is k8s\.example.*\n +remedy: pulumi config set genestack:clusterDomain k8s\.example/,
+    /the cluster domain is k8s\.example.*\n +fix: pulumi config set genestack:clusterDomain k8s\.example/,
   );
 });
 
@@ -152,7 +152,7 @@ test("genestack check names Kube-OVN, with the fix", async () => {
   };
   await run("kubectl", ["create", "--filename=-"], { input: JSON.stringify(daemonSet) });
   try {
-    assert.match(await findings({}), /Neutron cannot run beside Kube-OVN.*\n +remedy: .*genestack:services/);
+    assert.match(await findings({}), /Neutron cannot run beside Kube-OVN.*\n +fix: .*genestack:services/);
   } finally {
     await kubectl("delete", "daemonset", "ovs-ovn", "-n", "kube-system");
   }

@@ -25,7 +25,7 @@ function kubectl(type: "strategic" | "merge" | "json", objects: JsonObject[], pa
     encoding: "utf8",
     env: { ...process.env, KUBECONFIG: "/dev/null" },
   });
-  if (result.error) assert.fail("kubectl is not on PATH; remedy: make tools");
+  if (result.error) assert.fail("kubectl is not on PATH; fix: make tools");
   assert.equal(result.status, 0, `${result.stderr}\n${JSON.stringify({ objects, patch })}`);
   return result.stdout.split(/\n(?=\{)/).map((text) => JSON.parse(text));
 }

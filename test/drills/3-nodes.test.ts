@@ -119,7 +119,7 @@ test("A node's disk is full while the others' are not; healed, it takes data aga
   };
   await genestack("fill", "1");
   assert.deepEqual(nodes.map(write), ["written", "ENOSPC", "written"]);
-  assert.match((await make("status")).stdout, /its disk is full; remedy: genestack local node heal 1/);
+  assert.match((await make("status")).stdout, /its disk is full; fix: genestack local node heal 1/);
   await genestack("heal", "1");
   assert.equal(write("genestack-1"), "written");
 });

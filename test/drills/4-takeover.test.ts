@@ -72,7 +72,7 @@ test("A cloud of the last release is taken over whole, and its tokens go on", as
     [],
   );
   // It was a row in Nova's database.
-  assert.match(said, /in state ERROR from now on:\n\s+\S+ kept\n/);
+  assert.match(said, /will be in state ERROR:\n\s+\S+ kept\n/);
   await shell("openstack server rebuild --image tiny --wait kept");
   assert.equal(JSON.parse(await shell("openstack server show kept --format json")).status, "ACTIVE");
   const { keystone } = JSON.parse(await shell("pulumi stack output endpoints --stack aio --json"));

@@ -32,7 +32,7 @@ test("A cluster that has only a registry with a log-in: a wrong password is told
   await logIn("wrong");
   const refused = await make("up");
   assert.notEqual(refused.code, 0);
-  assert.match(refused.stderr, /the registry \S+ refuses the user operator/);
+  assert.match(refused.stderr, /registry \S+ denies user operator/);
 
   await logIn(password);
   const accepted = await make("up");

@@ -42,7 +42,9 @@ async function makeUsers(seconds: number): Promise<Map<string, number>> {
 test("A cloud that is lost with its cluster and its state comes back with all that was a minute old", async (context) => {
   await useStore();
   await up();
-  await eventually("log", 120, async () => (await genestack("backup", "list")).includes("which ends at"));
+  await eventually("log", 120, async () =>
+    (await genestack("backup", "list", "--json")).includes('"until": "'),
+  );
   const made = await makeUsers(120);
   const lost = Date.now();
 

@@ -83,7 +83,7 @@ async function upgradeAndReturn(context: TestContext, services: string[]): Promi
 
 test("An upgrade is taken back by one command, with what was written since", async (context) => {
   const said = await upgradeAndReturn(context, ["keystone", "glance", "placement"]);
-  assert.match(said, /release of keystone: 2025\.1 -> 2024\.1\n.*release of placement.*data stays as it is/s);
+  assert.match(said, /release of keystone: 2025\.1 -> 2024\.1\n.*release of placement.*data is not changed/s);
   await assertThere("first", "second", "third");
   for (const kind of ["network", "image", "volume", "user"])
     await run("openstack", [kind, "delete", "second"]);

@@ -46,7 +46,7 @@ const cases: [string, Overlay, RegExp][] = [
   [
     "A password in plain",
     glanceConfig({ keystone_authtoken: { password: "plain" } }),
-    /keystone_authtoken\] password: would be a secret.*OS_KEYSTONE_AUTHTOKEN__PASSWORD/s,
+    /keystone_authtoken\] password: is a secret.*OS_KEYSTONE_AUTHTOKEN__PASSWORD/s,
   ],
 ];
 
@@ -67,12 +67,12 @@ test("What a release does not know is refused at once, before anything is render
     }),
   );
   for (const expected of [
-    /5 mistakes/,
+    /5 errors/,
     /glance-api\.conf \[DEFAULT\] workers = "four": must be an integer/,
     /memcache_security_strategy = "ENCRIPT": must be one of .*, did you mean "ENCRYPT"/,
-    /rabbit_quorum_queues = true: there is no such option .*did you mean "rabbit_quorum_queue"/,
-    /kombu_reconnect_splay = 1\.5: exists from 2025\.1 on, glance runs 2024\.1/,
-    /\[ceph\]: there is no such group: \[DEFAULT\] enabled_backends does not list it, but file/,
+    /rabbit_quorum_queues = true: this group has no such option.*did you mean "rabbit_quorum_queue"/,
+    /kombu_reconnect_splay = 1\.5: exists since 2025\.1, but glance runs 2024\.1/,
+    /\[ceph\]: unknown group: \[DEFAULT\] enabled_backends does not list it; it lists file/,
   ])
     assert.match(said, expected);
   assert.doesNotMatch(said, /genestack:index:Cloud/, "it began to make the cloud");
@@ -102,11 +102,11 @@ test("A database that is too small for its services is refused with the sum and 
     "genestack:database": { maxConnections: 20 },
   });
   for (const expected of [
-    /the services do not fit together, a rule is broken/,
-    /together they may open 72 connections, and the database takes 20/,
+    /the services' configurations conflict: one rule is violated/,
+    /together they can open 72 connections, but max_connections is 20/,
     /glance 24: Deployment glance-api 3 pods x 1 processes x 6 connections; a Job 6/,
     /keystone 20: Deployment keystone-api 3 pods x 1 processes x 5 connections; a Job 5/,
-    /raise genestack:database maxConnections to 72 or more/,
+    /raise genestack:database\.maxConnections to 72 or more/,
   ])
     assert.match(said, expected);
   assert.doesNotMatch(said, /kubernetes:core|at .*\(.*node_modules/);
@@ -128,10 +128,10 @@ test("Rules that settings and patches break come at once, together with the mist
     ...patched("placement", "placement.conf", "[keystone_authtoken]\nregion_name = Region2\nregion = 2\n"),
   });
   for (const expected of [
-    /glance: glance-api\.conf \[oslo_messaging_rabbit\] rabbit_quorum_queue = "false": must be true.*\n.*remedy: set it so under genestack:glance/,
-    /glance: Deployment glance-api OS_DEFAULT__TRANSPORT_URL: leads to other:5672, and must lead to queue\.openstack/,
+    /glance: glance-api\.conf \[oslo_messaging_rabbit\] rabbit_quorum_queue = "false": must be true.*\n.*fix: set that value under genestack:glance/,
+    /glance: Deployment glance-api OS_DEFAULT__TRANSPORT_URL: points to other:5672, but must point to queue\.openstack/,
     /placement: placement\.conf \[keystone_authtoken\] region_name = "Region2": must be RegionOne/,
-    /placement\.conf \[keystone_authtoken\] region = "2": there is no such option/,
+    /placement\.conf \[keystone_authtoken\] region = "2": this group has no such option/,
   ])
     assert.match(said, expected);
   assert.doesNotMatch(said, /kubernetes:core/);

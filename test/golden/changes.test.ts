@@ -53,11 +53,8 @@ test("A change that the database cannot follow is refused by the preview, which 
     const said = stdout + stderr;
     assert.match(
       said,
-      /one server cannot become 3 servers: .*\n +remedy: set genestack:database\.replicas to 1/,
+      /cannot change from one MariaDB node to 3 MariaDB nodes: .*\n +fix: set genestack:database\.replicas to 1/,
     );
-    assert.match(
-      said,
-      /volumes of 5Gi cannot become volumes of 1Gi: .*\n +remedy: set the size to 5Gi or more/,
-    );
+    assert.match(said, /cannot resize volumes from 5Gi to 1Gi: .*\n +fix: set the size to 5Gi or more/);
   });
 });

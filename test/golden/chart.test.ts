@@ -156,7 +156,7 @@ test("a workload without a port is asked by commands, has no address and no time
 test("a workload that nobody can ask is refused, and one that does not say how often it runs", async () => {
   const refusal = async (over: Partial<WorkloadValues>) => (await helm(chart, withApi(over))).stderr;
   assert.match(await refusal({ port: undefined }), /workload "api" has neither a port nor checks/);
-  assert.match(await refusal({ replicas: undefined }), /workload "api" has no replicas/);
+  assert.match(await refusal({ replicas: undefined }), /workload "api" needs replicas/);
 });
 
 test("without a path to ask for, the probes try the port", async () => {

@@ -123,7 +123,7 @@ test("settings of Envoy Gateway are refused together with another GatewayClass",
   assert.deepEqual(read({ proxyProtocol: true }), { certificate: { secret: "tls" }, proxyProtocol: true });
   assert.throws(
     () => read({ class: "cilium", proxyProtocol: true }),
-    /proxyProtocol.*left out when class is set/,
+    /proxyProtocol.*omitted when class is set/,
   );
   assert.throws(() => read({ envoy: { service: { annotations: {} } } }), /annotations/);
 });

@@ -27,7 +27,7 @@ test("The log-in to the registry of images is encrypted, in every namespace, and
     await set("username", "puller");
     await set("password", "s3cret");
     const refused = await pulumi("preview");
-    assert.match(refused.stdout + refused.stderr, /imageRegistryLogin: stands in plain text; .*--secret/);
+    assert.match(refused.stdout + refused.stderr, /imageRegistryLogin: is in plain text; .*--secret/);
     await set("password", "s3cret", "--secret");
     const { code, stdout, stderr } = await pulumi("preview", "--json");
     assert.equal(code, 0, stdout + stderr);

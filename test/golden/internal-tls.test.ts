@@ -85,6 +85,6 @@ test("Who names an issuer gets no cert-manager; an address as domain is refused"
   assert.notEqual(refused.code, 0);
   assert.match(
     refused.stdout + refused.stderr,
-    /internalTls needs names, and genestack:domain is an address/,
+    /internalTls needs hostnames, but genestack:domain is an IP address/,
   );
 });

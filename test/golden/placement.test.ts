@@ -126,5 +126,5 @@ test("two different sets of labels for one role are refused", async () => {
     "genestack:neutron": { nodes: { pool: "other" } },
   });
   assert.notEqual(code, 0);
-  assert.match(stdout, /select different nodes\s+remedy: remove genestack:neutron\.nodes/);
+  assert.match(stdout, /select different nodes\s+fix: remove genestack:neutron\.nodes/);
 });

@@ -3,6 +3,7 @@ import { before, describe, test } from "node:test";
 import { differenceOf, type StackObject } from "../../cli/plan/changes";
 import { consequencesOf } from "../../cli/plan/consequences";
 import { textOf } from "../../cli/plan/text";
+import { blocksOf } from "../support/manual";
 import { objectsOf, type Overlay, previewSteps } from "../support/preview";
 
 /* What a reviewer is told of a change: from previews of `base` with and without it. */
@@ -24,7 +25,7 @@ const told = async (settings: Overlay): Promise<string> =>
 
 describe("What a change means", { concurrency: 2 }, () => {
   test("No change is told as none", async () => {
-    assert.equal(await told({}), "Nothing changes for the cloud or its users.");
+    assert.equal(await told({}), "No changes.");
   });
 
   test("An option, and who restarts for it", async () => {
@@ -32,7 +33,7 @@ describe("What a change means", { concurrency: 2 }, () => {
     assert.equal(
       await told({ "genestack:placement": { config } }),
       `Restarts
-- placement: api, one pod after the other; no request fails
+- placement: api, one pod at a time; no request fails
 
 Options
 - placement.conf [DEFAULT] debug: unset -> true`,
@@ -43,61 +44,63 @@ Options
     assert.equal(
       await told({ "genestack:glance": { replicas: { min: 3, max: 10 } } }),
       `Sizes
-- glance-api, pods at least: 2 -> 3`,
+- glance-api, minimum pods: 2 -> 3`,
     );
   });
 
   test("An upgrade, and the way back", async () => {
     const text = await told({ "genestack:keystone": { release: "2025.1" } });
-    assert.match(
-      text,
-      /^Databases that migrate, after a restore point\n- keystone, from 2024\.1 to 2025\.1\. /,
-    );
-    assert.match(text, /takes it back with what was written since/);
+    assert.match(text, /^Database migrations, after a backup\n- keystone, from 2024\.1 to 2025\.1\. /);
+    assert.match(text, /reverts it and keeps later changes/);
     assert.match(text, /^Restarts\n- keystone: api/m);
     assert.match(text, /^Images\n- keystone: \S+:2024\.1\S* -> \S+:2025\.1\S*$/m);
-    assert.doesNotMatch(text, /glance|Data that goes/);
+    assert.doesNotMatch(text, /glance|Data to delete/);
   });
 
   test("An upgrade that leaves out too much is refused, with the step between", async () => {
     await assert.rejects(
       told({ "genestack:keystone": { release: "2025.2" } }),
-      /in one step.*run 2025\.1 first/s,
+      /in one step.*upgrade to 2025\.1 first/s,
     );
   });
 
   test("A service that goes, whose data stays", async () => {
     assert.equal(
       await told({ "genestack:services": ["keystone", "glance"] }),
-      `Services that go
-- placement, which is in no catalogue afterwards; its data stays`,
+      `Services to remove
+- placement, including its service catalog entries; its data is kept`,
     );
+  });
+
+  test("The README shows the plan of its example", async () => {
+    const plan = await told({ "genestack:database": { memory: "8Gi" } });
+    assert.ok(blocksOf("README.md")[0]!.code.includes(`genestack plan --stack base\n${plan}\n$ `), plan);
   });
 
   test("A larger volume", async () => {
     assert.equal(
       await told({ "genestack:database": { storage: { size: "80Gi" } } }),
       `Sizes
-- database, volume of each: 50Gi -> 80Gi`,
+- database, volume per node: 50Gi -> 80Gi`,
     );
   });
 
   test("A smaller volume is refused", async () => {
     await assert.rejects(
       told({ "genestack:database": { storage: { size: "20Gi" } } }),
-      /50Gi cannot become volumes of 20Gi/,
+      /cannot resize volumes from 50Gi to 20Gi/,
     );
   });
 
   test("Another name of the region", async () => {
     assert.equal(
       await told({ "genestack:region": "North" }),
-      `Catalogue
-- region: RegionOne -> North; clients that name the old one find no service
+      `Service catalog
+- region: RegionOne -> North; clients that use the old region will find no endpoints
 
 Restarts
-- glance: api, one pod after the other; no request fails
-- placement: api, one pod after the other; no request fails
+- glance: api, one pod at a time; no request fails
+- placement: api, one pod at a time; no request fails
 
 Options
 - glance-api.conf [keystone_authtoken] region_name: RegionOne -> North
@@ -109,7 +112,7 @@ Options
   test("Another domain", async () => {
     assert.equal(
       (await told({ "genestack:domain": "example.net" })).split("\n\n")[0],
-      `Catalogue
+      `Service catalog
 - glance: https://image.cloud.example.org -> https://image.example.net
 - placement: https://placement.cloud.example.org -> https://placement.example.net
 - keystone: https://identity.cloud.example.org/v3 -> https://identity.example.net/v3`,
@@ -123,7 +126,7 @@ Options
     assert.equal(
       await told({ "genestack:placement": { patches: [{ target: { kind: "Deployment" }, patch }] } }),
       `Restarts
-- placement: api, one pod after the other; no request fails`,
+- placement: api, one pod at a time; no request fails`,
     );
   });
 });

@@ -18,7 +18,7 @@ describe("The policy pack", { concurrency: 2 }, () => {
       "genestack:keystone": { image: "own/keystone:2024.1" },
     });
     assert.equal(code, 0, stdout.slice(-3000));
-    assert.match(stdout, /\[advisory\] +image-digests[^[]*own\/keystone:2024\.1.*remedy/);
+    assert.match(stdout, /\[advisory\] +image-digests[^[]*own\/keystone:2024\.1.*fix: /);
     assert.doesNotMatch(stdout, /can't be known|warning: rule /);
   });
 
@@ -43,14 +43,14 @@ describe("The policy pack", { concurrency: 2 }, () => {
     const { code, stdout } = await preview(violations);
     assert.notEqual(code, 0);
     for (const [rule, object] of expected)
-      assert.match(stdout, new RegExp(`\\[mandatory\\] +${rule}[^[]*${object}.*; remedy: `));
+      assert.match(stdout, new RegExp(`\\[mandatory\\] +${rule}[^[]*${object}.*; fix: `));
   });
 
   test("A preview without the pack warns of the same, and goes on", async () => {
     const { code, stdout } = await previewFromNothing("base", [], violations);
     assert.equal(code, 0, stdout.slice(-3000));
     for (const [rule, object] of expected)
-      assert.match(stdout, new RegExp(`warning: rule ${rule}: ${object}.*; remedy: `));
+      assert.match(stdout, new RegExp(`warning: rule ${rule}: ${object}.*; fix: `));
   });
 
   test("A cloud without restore points is refused; an object that a rule allows is not", async (context) => {

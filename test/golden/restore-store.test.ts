@@ -127,6 +127,6 @@ describe("In an S3 store with a private CA and a region", () => {
   test("an unknown CA is reported with its fix", async () => {
     const { code, stderr } = await save("refused", 1, { ca: "missing.crt" });
     assert.equal(code, 1);
-    assert.match(stderr, /^SSL validation failed.*\n {2}remedy: add the store's CA certificate as ca\.crt/);
+    assert.match(stderr, /^SSL validation failed.*\n {2}fix: add the store's CA certificate as ca\.crt/);
   });
 });

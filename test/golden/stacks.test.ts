@@ -20,7 +20,7 @@ function compare(name: string, files: Map<string, string>): void {
   const { status, stdout, stderr } = spawnSync("diff", ["-ru", folder, rendered], { maxBuffer: Infinity });
   rmSync(rendered, { recursive: true });
   const lines = `${stdout}${stderr}`.split("\n").slice(0, 80).join("\n");
-  if (status !== 0) assert.fail(`${lines}\nremedy: make golden, and review`);
+  if (status !== 0) assert.fail(`${lines}\nfix: make golden, and review`);
 }
 
 for (const stack of ["aio", "base"])

@@ -169,7 +169,7 @@ test("The signal that ended the program is reported", { skip }, () =>
 test("Packages that are not installed are named with the remedy", { skip }, () =>
   withProgram("", async ({ pulumi, folder }) => {
     rmSync(join(folder, "node_modules"));
-    assert.match(await fails(pulumi("preview")), /@pulumi\/pulumi is not installed in .*\n.*remedy: npm ci/);
+    assert.match(await fails(pulumi("preview")), /@pulumi\/pulumi is not installed in .*\n.*fix: npm ci/);
   }),
 );
 

@@ -90,7 +90,7 @@ test("A wrong password is said before anything is built, with the way to log in"
     await assert.rejects(genestack("images", "push", cloud), {
       name: "UserError",
       message: new RegExp(
-        `registry ${registry.host} wants a log-in.*remedy: skopeo login ${registry.host}`,
+        `registry ${registry.host} requires valid credentials.*fix: skopeo login ${registry.host}`,
         "s",
       ),
     });
@@ -104,7 +104,7 @@ test("A registry that is away is said at once", async () => {
   const away = `127.0.0.1:${await freePort()}`;
   await assert.rejects(
     genestack("images", "push", `${away}/cloud`),
-    new RegExp(`registry ${away} does not answer`),
+    new RegExp(`registry ${away} does not respond`),
   );
 });
 
@@ -115,9 +115,9 @@ test("A digest is recorded of an image that is there, and runs on the nodes", as
   assert.equal((await publishedManifest(`${reference}@${digest}`, false)).digest, digest);
   await assert.rejects(
     publishedManifest(`${reference}@sha256:${"0".repeat(64)}`, false),
-    /removed it.*images update/s,
+    /deleted it.*images update/s,
   );
-  await assert.rejects(digestsOf([`${registry.host}/public/none:1`]), /there is no image .*none:1/);
+  await assert.rejects(digestsOf([`${registry.host}/public/none:1`]), /image .*none:1 was not found/);
   await publish("public/other:1", ["arm64"]);
   await assert.rejects(digestsOf([`${registry.host}/public/other:1`]), /is for arm64: nodes are amd64/);
 });
@@ -136,10 +136,13 @@ test("A mirror has a published image with its digest, for all architectures", as
     `[[registry]]\nprefix = "ghcr.io"\nlocation = "${registry.host}"\ninsecure = true\n`,
   );
   process.env.HOME = folder;
-  const { out } = await genestack("images", "mirror", cloud);
-  assert.match(out, /copy .*cloud\/skyline:2025\.1: done/);
+  const { out, err } = await genestack("images", "mirror", cloud);
+  assert.match(err, /copy .*cloud\/skyline:2025\.1: done/);
+  assert.match(out, /^image +result\n\S+cloud\/skyline:2025\.1 +copied$/);
   const copied = await manifestOf(`${cloud}/skyline:2025.1`, false);
   assert.equal(copied?.digest, digest);
   assert.deepEqual(await copied.architectures(), ["amd64", "arm64"]);
-  assert.match((await genestack("images", "mirror", cloud)).out, /skyline:2025\.1 is there/);
+  assert.deepEqual(JSON.parse((await genestack("images", "mirror", cloud, "--json")).out), {
+    images: [{ image: `${cloud}/skyline:2025.1`, copied: false }],
+  });
 });

@@ -1,15 +1,11 @@
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { project } from "../../local/paths";
+import { outputPattern, pages, textOf } from "../support/manual";
 
-const pages = execFileSync("git", ["ls-files", "*.md"], { cwd: project, encoding: "utf8" })
-  .trim()
-  .split("\n");
-
-const proseOf = (page: string) => readFileSync(join(project, page), "utf8").replace(/```[^]*?```/g, "");
+const proseOf = (page: string) => textOf(page).replace(/```[^]*?```/g, "");
 
 /** As GitHub derives them from the headings. */
 const anchorsOf = (page: string) =>
@@ -44,4 +40,12 @@ test("The README links to every page of the manual", () => {
     pages.filter((page) => page.startsWith("docs/") && !linked.includes(page)),
     [],
   );
+});
+
+test("Sample output matches only output that has its lines in order", () => {
+  const pattern = outputPattern("up after ... (ok)\n  ...\nend\n");
+  assert.match("start\nup after 3 s (ok)\none\ntwo\nend\n", pattern);
+  assert.match("up after 3 s (ok)\nend\n", pattern);
+  for (const other of ["end\nup after 3 s (ok)\n", "up after 3 s ok\nend\n", "up after 3 s (ok)\nthe end\n"])
+    assert.doesNotMatch(other, pattern);
 });

@@ -1,8 +1,8 @@
 {{- range $name, $workload := .Values.workloads }}
 {{- $context := dict "root" $ "component" $name "pod" $workload "main" (include "service.serving" $workload) }}
 {{- $kind := $workload.kind | default "Deployment" }}
-{{- if not (or $workload.port $workload.checks) }}{{ fail (printf "workload %q has neither a port nor checks: nobody would know whether it works" $name) }}{{ end }}
-{{- if and (ne $kind "DaemonSet") (not $workload.replicas) }}{{ fail (printf "workload %q has no replicas, and is no DaemonSet" $name) }}{{ end }}
+{{- if not (or $workload.port $workload.checks) }}{{ fail (printf "workload %q has neither a port nor checks, so its health is unknown" $name) }}{{ end }}
+{{- if and (ne $kind "DaemonSet") (not $workload.replicas) }}{{ fail (printf "workload %q needs replicas unless it is a DaemonSet" $name) }}{{ end }}
 ---
 apiVersion: apps/v1
 kind: {{ $kind }}

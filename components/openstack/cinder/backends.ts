@@ -11,7 +11,11 @@ const labels = z.record(z.string(), z.string());
 const driverOptions = z.looseObject({ volume_driver: z.string().min(1) }).superRefine((options, context) => {
   for (const name of ["volume_backend_name", "backend_host"])
     if (name in options)
-      context.addIssue({ code: "custom", path: [name], message: "left out: the backend's name decides" });
+      context.addIssue({
+        code: "custom",
+        path: [name],
+        message: "omitted: it is derived from the backend's name",
+      });
 });
 
 /** What holds volumes. */
@@ -40,7 +44,7 @@ export const volumeBackend = z.discriminatedUnion("type", [
       nodes: labels.optional(),
     })
     .superRefine(({ secret, secretOptions }, context) => {
-      const message = "there, as secret names a Secret and secretOptions the options that are its keys";
+      const message = "set: secret and secretOptions are only valid together";
       if (secret && !secretOptions) context.addIssue({ code: "custom", path: ["secretOptions"], message });
       if (!secret && secretOptions) context.addIssue({ code: "custom", path: ["secret"], message });
     }),
@@ -93,7 +97,7 @@ export function undeclaredBackends(
   const types = volumeBackend.options.map(({ shape }) => [...shape.type.values].join());
   return (
     `cinder.conf [DEFAULT] enabled_backends: no pod would serve ${missing.join(", ")}; ` +
-    `declare what holds volumes under genestack:cinder.backends, with one of the types ${types.join(", ")}`
+    `declare the backends under genestack:cinder.backends, with one of the types ${types.join(", ")}`
   );
 }
 

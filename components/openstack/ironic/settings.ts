@@ -27,7 +27,7 @@ const image = z
   .string()
   .refine(
     (text) => z.guid().safeParse(text).success || /^https?:\/\/\S+$/.test(text),
-    "an http or https URL, or the id of an image in Glance",
+    "an http or https URL, or a Glance image ID",
   );
 
 /** What machines start to be inspected, cleaned and written to: https://docs.openstack.org/ironic-python-agent-builder/latest/ */

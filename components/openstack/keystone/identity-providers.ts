@@ -59,7 +59,7 @@ const mappingRule = z.strictObject({
             .string()
             .regex(
               /^HTTP_OIDC_[A-Z0-9_]+$/,
-              "a claim of the provider's as Apache passes it on: HTTP_OIDC_EMAIL for email",
+              "a claim as Apache passes it, such as HTTP_OIDC_EMAIL for email",
             ),
           any_one_of: z.array(z.string()).optional(),
           not_any_of: z.array(z.string()).optional(),
@@ -70,7 +70,7 @@ const mappingRule = z.strictObject({
         .refine((claim) => {
           const count = conditions.filter((condition) => claim[condition]).length;
           return count === 1 || (count === 0 && claim.regex === undefined);
-        }, "a claim with one condition at most: any_one_of, not_any_of, whitelist or blacklist"),
+        }, "a claim with at most one condition: any_one_of, not_any_of, whitelist or blacklist"),
     )
     .min(1),
 });
@@ -103,8 +103,8 @@ export const identityProviders = z.record(
     .string()
     .regex(
       /^(?!(credentials|default|service|heat)$)[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?$/,
-      "that of an identity provider, of at most 32 small letters, digits and dashes, and not credentials, default, " +
-        "service or heat, which mean something else",
+      "up to 32 lowercase letters, digits and dashes, and not credentials, default, " +
+        "service or heat, which are reserved",
     ),
   identityProvider,
 );
@@ -117,12 +117,14 @@ const domainOf = (name: string, { domain = name }: IdentityProvider): string => 
 /** What is wrong with providers among each other, and beside the domains of LDAP: name of a provider -> why. */
 export function clashes(providers: IdentityProviders, ldapDomains: string[]): [name: string, why: string][] {
   // To MariaDB, Staff and staff are the same.
-  const taken = new Map(ldapDomains.map((domain) => [domain.toLowerCase(), "of people in LDAP"]));
+  const taken = new Map(ldapDomains.map((domain) => [domain.toLowerCase(), "LDAP"]));
   return Object.entries(providers).flatMap(([name, provider]): [string, string][] => {
     const domain = domainOf(name, provider);
     const other = taken.get(domain.toLowerCase());
-    taken.set(domain.toLowerCase(), `of the identity provider ${name}`);
-    return other ? [[name, `its domain ${domain} is that ${other}; name another one under domain`]] : [];
+    taken.set(domain.toLowerCase(), `the identity provider ${name}`);
+    return other
+      ? [[name, `its domain ${domain} is already used by ${other}; set domain to another one`]]
+      : [];
   });
 }
 
@@ -196,9 +198,9 @@ export function federation(
   };
   if (names.length === 0) return parts;
   if (!proxyImage || !apacheImage)
-    throw new UserError("Keystone's identity providers need two more programs", {
-      why: "HAProxy keeps forged claims away, and Apache logs people in",
-      remedy: "give proxyImage and apacheImage, or take identityProviders away",
+    throw new UserError("Keystone's identity providers need HAProxy and Apache", {
+      why: "HAProxy removes forged claim headers, and Apache authenticates users",
+      remedy: "set proxyImage and apacheImage, or remove identityProviders",
     });
   return {
     ...parts,

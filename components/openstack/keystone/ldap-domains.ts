@@ -20,7 +20,7 @@ const ldapDomain = z.strictObject({
         .string()
         .regex(
           new RegExp(`^${url}(\\s*,\\s*${url})*$`),
-          "a URL such as ldaps://ldap.example.org, or several, joined by commas",
+          "a URL such as ldaps://ldap.example.org, or a comma-separated list of URLs",
         ),
     })
     .catchall(option),
@@ -38,8 +38,8 @@ export const domainName = z
   .string()
   .regex(
     /^(?!(default|service|heat)$)[a-z0-9][a-z0-9._-]{0,63}$/i,
-    "that of a domain, of letters, digits, dots, dashes and underscores, and not Default, service or heat, " +
-      "where the cloud's own users are",
+    "a domain name of letters, digits, dots, dashes and underscores, and not Default, service or heat, " +
+      "which hold the cloud's own users",
   );
 
 /** By the names of their domains. */

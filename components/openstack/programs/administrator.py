@@ -32,9 +32,9 @@ def connect():
             session.get_token()
             return Identity(session, url)
         except keystoneauth1.exceptions.Unauthorized as error:
-            remedy = "give admin the password that its Secret holds"
-            sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+            remedy = "set admin's password to the one in its Secret"
+            sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
         except keystoneauth1.exceptions.ClientException as error:
             log(f"waiting for Keystone: {error}")
             time.sleep(5)
-    sys.exit("Keystone did not answer")
+    sys.exit("Keystone did not respond")

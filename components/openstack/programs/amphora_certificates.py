@@ -63,7 +63,7 @@ def main(secret: str) -> None:
     made = sorted(name for name in after if after[name] != before.get(name))
     if made:
         keys.call(secret, keys.patch_of(found, after))
-    print(f"{secret}: made {', '.join(made) or 'nothing, all is there'}")
+    print(f"{secret}: created {', '.join(made) or 'nothing, all exist'}")
 
 
 if __name__ == "__main__":

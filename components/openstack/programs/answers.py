@@ -1,4 +1,4 @@
-"""Tells whether a restart would help a program that serves: it gives no answer, although the database is there.
+"""Tells whether a restart would help a program that serves: it gives no response, although the database is reachable.
 
 While the database is away, its requests wait for it, and a restart would only lose them.
 
@@ -34,7 +34,7 @@ def greets(host: str, port: int) -> bool:
 
 def main(port: str, path: str, database_host: str, database_port: str) -> None:
     if not answered(int(port), path) and greets(database_host, int(database_port)):
-        sys.exit("no answer, although the database is there")
+        sys.exit("no response, although the database is reachable")
 
 
 if __name__ == "__main__":

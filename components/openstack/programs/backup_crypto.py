@@ -18,7 +18,7 @@ from backup_store import CHUNK
 
 # How files of `openssl enc` begin.
 OPENSSL_MAGIC = b"Salted__"
-NO_GPG = "the image of the backup pods has no gpg\n  remedy: rebuild it with `genestack images push`, or add gpg to it"
+NO_GPG = "the image of the backup pods has no gpg\n  fix: rebuild it with `genestack images push`, or add gpg to it"
 
 
 @functools.cache
@@ -29,7 +29,7 @@ def derived_key(purpose: str) -> bytes:
 
 def warnings() -> list[str]:
     """What weakens new backups. Refusing them would be worse: every update waits for one."""
-    short = "the encryption key has fewer than 32 characters\n  remedy: replace it, and keep the old one for older backups"
+    short = "the encryption key has fewer than 32 characters\n  fix: replace it, and keep the old one for older backups"
     return [
         *([short] if len(os.environb[b"BACKUP_KEY"]) < 32 else []),
         *([] if shutil.which("gpg") else [f"encrypting with OpenSSL, because {NO_GPG}"]),

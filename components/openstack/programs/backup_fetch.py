@@ -37,7 +37,7 @@ def fetch(asked: str, folder: str, *services: str) -> None:
         prefixes = tuple(f"{service}-" for service in services)
         secrets = {name: data for name, data in secrets.items() if name.startswith(prefixes)}
     (work / "keys.json").write_text(json.dumps(secrets))
-    print(f"{point}: is what was written{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
+    print(f"{point}: verified{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
 
 
 def choose(asked: str) -> Choice:
@@ -58,7 +58,7 @@ def choose(asked: str) -> Choice:
             # The replay stops within the last part.
             return point, log[: bisect.bisect_left(times, asked) + 1]
     known = ", ".join(point for point, manifest in manifests.items() if backup_manifest.is_own(manifest))
-    sys.exit(f"there is no restore point {asked}\n  remedy: choose one of {known or 'none: there are none'}")
+    sys.exit(f"backup {asked} does not exist\n  fix: choose one of {known or 'the backups, but there are none'}")
 
 
 def choose_latest(manifests: Manifests, logs: dict[str, list[str]]) -> Choice:
@@ -67,12 +67,12 @@ def choose_latest(manifests: Manifests, logs: dict[str, list[str]]) -> Choice:
         others = [point for point, manifest in manifests.items() if not backup_manifest.is_own(manifest)]
         if others:
             return others[-1], []
-        sys.exit("there is no restore point yet\n  remedy: genestack backup")
+        sys.exit("there is no backup yet\n  fix: genestack backup")
     end, point = max((backup_log.time_of(log[-1]) if log else point, point) for point, log in logs.items())
     for name, manifest in manifests.items():
         # Falling back silently would lose more data than the user expects.
         if name > end and isinstance(manifest, Damaged):
-            sys.exit(f"{manifest}\n  remedy: restore {end}, the latest readable state, or take a new backup")
+            sys.exit(f"{manifest}\n  fix: restore {end}, the latest readable state, or take a new backup")
     return point, logs[point]
 
 
@@ -90,15 +90,15 @@ def check_use(point: str, manifest: dict, services: tuple[str, ...]) -> None:
     """Refuses data that this cloud cannot use."""
     cloud, today = configuration()["cloud"], configuration()["releases"]
     if manifest["cloud"] != cloud:
-        remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, if this cloud is to be that one"
-        sys.exit(f"restore point {point} is of the cloud {manifest['cloud']}, and this is {cloud}\n  remedy: {remedy}")
+        remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, to restore that cloud here"
+        sys.exit(f"backup {point} belongs to the cloud {manifest['cloud']}, not to {cloud}\n  fix: {remedy}")
     missing = [service for service in services if service not in manifest["databases"]]
     if missing:
-        sys.exit(f"restore point {point} has no database of {', '.join(missing)}\n  remedy: choose a newer one")
+        sys.exit(f"backup {point} has no database for {', '.join(missing)}\n  fix: choose a newer one")
     newer = [
         f"genestack:{service}.release to {then}"
         for service, then in manifest["releases"].items()
         if service in today and (not services or service in services) and then > today[service]
     ]
     if newer:
-        sys.exit(f"restore point {point} has tables of newer releases\n  remedy: set {', '.join(newer)}")
+        sys.exit(f"backup {point} has database schemas of newer releases\n  fix: set {', '.join(newer)}")

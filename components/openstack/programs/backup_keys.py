@@ -79,7 +79,7 @@ def restore(secrets: dict[str, Data]) -> None:
         merged = merge(name, secrets[name], current)
         if merged != current:
             keys.call(name, keys.patch_of(found, {key: base64.b64decode(value) for key, value in merged.items()}))
-        print(f"{name}: has the keys of the backup")
+        print(f"{name}: restored the keys from the backup")
 
 
 def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
@@ -91,4 +91,4 @@ def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
             if error.code != 404:
                 raise
         time.sleep(1)
-    sys.exit(f"there is no Secret {name}")
+    sys.exit(f"Secret {name} does not exist")

@@ -21,14 +21,14 @@ class Unreadable(Exception):
 
 class Damaged(Unreadable):
     def __init__(self, point: str, file: str) -> None:
-        super().__init__(f"restore point {point} is damaged: {file} is not what was written")
+        super().__init__(f"backup {point} is damaged: {file} failed verification")
         self.remedy = "choose another one"
 
 
 class OtherKey(Unreadable):
     def __init__(self, point: str) -> None:
-        super().__init__(f"restore point {point} was encrypted with another key")
-        self.remedy = f"put the key that it was made with into the Secret {configuration()['keySecret']}"
+        super().__init__(f"backup {point} was encrypted with another key")
+        self.remedy = f"put its original key in the Secret {configuration()['keySecret']}"
 
 
 def seal_of(manifest: dict) -> str:

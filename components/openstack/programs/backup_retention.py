@@ -22,7 +22,7 @@ def prune(keep_points: int, keep_days: int) -> None:
         if not remedy_for(error):
             raise
         remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
-        print(f"Warning: cannot delete expired backups: {error}\n  remedy: {remedy}", file=sys.stderr)
+        print(f"Warning: cannot delete expired backups: {error}\n  fix: {remedy}", file=sys.stderr)
 
 
 def expired(keep_points: int, keep_days: int) -> list[str]:

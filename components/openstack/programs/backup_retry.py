@@ -28,7 +28,7 @@ def retry(request: Callable[[], Result], peer: str, is_transient: Callable[[Exce
                 raise
             if time.monotonic() >= deadline:
                 remedy = "check that it is running and that no NetworkPolicy or firewall blocks the connection"
-                sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  remedy: {remedy}")
+                sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  fix: {remedy}")
         time.sleep(1)
 
 

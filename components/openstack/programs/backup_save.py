@@ -19,7 +19,7 @@ def save(work: pathlib.Path, why: str) -> str | None:
     listing = work / "databases.tsv"
     databases = read_table(listing)
     if not databases:
-        print("there are no databases yet, and nothing to save")
+        print("there are no databases to back up yet")
         return None
     secrets = backup_keys.read_secrets()
     (work / "keys.json").write_text(json.dumps(secrets))

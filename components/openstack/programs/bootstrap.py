@@ -77,7 +77,7 @@ def check_ldap() -> None:
     except ImportError as error:
         sys.exit(
             f"Keystone's image has no LDAP: {error}\n"
-            "  remedy: set genestack:keystone.image to one with python-ldap and ldappool"
+            "  fix: set genestack:keystone.image to one with python-ldap and ldappool"
         )
 
 

@@ -22,7 +22,7 @@ def tell(file: pathlib.Path) -> None:
     def setup_polling_tasks(self: AgentManager) -> dict:
         if not self.extensions:
             # It would go on without them. This process is made anew, and tries again.
-            sys.exit("nothing could be loaded that measures")
+            sys.exit("no pollster could be loaded")
         tasks = find_tasks(self)
         if not tasks:
             file.touch()

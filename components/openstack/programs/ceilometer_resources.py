@@ -17,7 +17,7 @@ def main(policy: str) -> None:
     try:
         gnocchi_client.get_gnocchiclient(conf).archive_policy.create(wanted)
     except exceptions.ArchivePolicyAlreadyExists:
-        print(f"there is archive policy {wanted['name']} already", flush=True)
+        print(f"archive policy {wanted['name']} already exists", flush=True)
 
 
 if __name__ == "__main__":

@@ -61,7 +61,7 @@ def main(secret: str, *names: str) -> None:
         data |= make(name, pods)
     if missing:
         keys.call(secret, keys.patch_of(found, data))
-    print(f"{secret}: made {', '.join(missing) or 'nothing, all is there'}")
+    print(f"{secret}: created {', '.join(missing) or 'nothing, all exist'}")
 
 
 if __name__ == "__main__":

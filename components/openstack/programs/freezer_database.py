@@ -10,7 +10,7 @@ def main() -> None:
     config.setup_logging()
     storage = cfg.CONF.storage
     manager.get_db_driver(storage.driver, backend=storage.backend).db_sync()
-    print("tables are up to date", flush=True)
+    print("the database schema is up to date", flush=True)
 
 
 if __name__ == "__main__":

@@ -32,15 +32,15 @@ def check(identity, provider, found):
     name = provider["name"]
     if found["description"] != DESCRIPTION:
         sys.exit(
-            f"Keystone has an identity provider {name} that somebody has made by hand\n"
-            "  remedy: give that of the settings another name, or hand yours over:\n"
+            f"Keystone has an identity provider {name} that this stack did not create\n"
+            "  fix: rename the one in the settings, or let the stack adopt the existing one:\n"
             f"  openstack identity provider set --description '{DESCRIPTION}' {name}"
         )
     domain = identity.get(f"/domains/{found['domain_id']}")["domain"]["name"]
     if domain.lower() != provider["domain"].lower():
         sys.exit(
-            f"the people of the identity provider {name} are in the domain {domain}, and stay there\n"
-            f"  remedy: name {domain} instead of {provider['domain']}, or give the provider another name"
+            f"the users of the identity provider {name} are in the domain {domain}, and cannot be moved\n"
+            f"  fix: set domain to {domain} instead of {provider['domain']}, or rename the provider"
         )
 
 

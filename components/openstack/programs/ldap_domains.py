@@ -18,7 +18,7 @@ def as_value(text: str, where: pathlib.Path) -> str:
     text = text.removesuffix("\n")
     if "\n" in text or "\\$" in text:
         sys.exit(
-            f"{where}: Keystone reads no password with a line break, or with \\ ahead of $\n  remedy: set another one"
+            f"{where}: Keystone cannot read a password with a line break, or with \\ before $\n  fix: set another one"
         )
     return '"' + text.replace("$", "$$") + '"'
 

@@ -8,20 +8,20 @@ set -eu
 
 refuse() {
   echo "$1" >&2
-  echo "  remedy: $2" >&2
+  echo "  fix: $2" >&2
   exit 1
 }
 
 check() {
   # A virtual machine may have the device, and processors that refuse.
   [ "$1" != kvm ] || { [ -c /dev/kvm ] && grep --quiet --word-regexp --extended-regexp 'vmx|svm' /proc/cpuinfo; } ||
-    refuse "the node has no use of /dev/kvm: its processors cannot virtualise, or may not" \
-      "switch on virtualisation in its firmware and load kvm_intel or kvm_amd; or take away the label that makes it a compute node; or set genestack:nova compute.virtType: qemu, for trials"
+    refuse "the node cannot use /dev/kvm: hardware virtualization is missing or disabled" \
+      "enable virtualization in its firmware and load kvm_intel or kvm_amd; or remove its compute node label; or, for a trial, set genestack:nova.compute.virtType: qemu"
   # The pod sees the node's processes, and where nodes share a machine those of the others, which have networks of their own.
   for comm in $(grep --files-with-matches --line-regexp --extended-regexp 'libvirtd|virtqemud' /proc/[0-9]*/comm 2>/dev/null); do
     [ "$(readlink "${comm%comm}ns/net")" = "$(readlink /proc/self/ns/net)" ] || continue
     name=$(cat "$comm")
-    refuse "the node runs $name, which would take the same servers for its own" \
+    refuse "the node runs $name, which would manage the same instances" \
       "stop and disable it: systemctl disable --now $name.service $name.socket"
   done
 }

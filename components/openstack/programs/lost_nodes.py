@@ -70,7 +70,7 @@ def notify(masakari: Api, name: str, now: float) -> None:
         masakari.post("/notifications", json={"notification": notification})
         print(f"{name} is lost", flush=True)
     except keystoneauth1.exceptions.Conflict:
-        print(f"Masakari knows already that {name} is lost", flush=True)
+        print(f"Masakari already knows that {name} is lost", flush=True)
 
 
 def watch(masakari: Api, nova: Api, now: float) -> None:
@@ -87,7 +87,7 @@ def watch(masakari: Api, nova: Api, now: float) -> None:
         register(masakari, name, segment_of(nodes[name]))
     for name in hosts.keys() - states.keys():
         masakari.delete(f"/segments/{hosts[name]['failover_segment_id']}/hosts/{hosts[name]['uuid']}")
-        print(f"{name} is no compute node any more", flush=True)
+        print(f"{name} is no longer a compute node", flush=True)
 
 
 def main(configuration: str, region: str) -> None:
@@ -101,7 +101,7 @@ def main(configuration: str, region: str) -> None:
             pathlib.Path("/tmp/watched").touch()
         except (keystoneauth1.exceptions.ClientException, OSError) as error:
             # A service that is away, or one of them just when a node is lost.
-            print(f"asked again in {INTERVAL} s: {error}", flush=True)
+            print(f"retrying in {INTERVAL} s: {error}", flush=True)
         time.sleep(INTERVAL)
 
 

@@ -21,7 +21,7 @@ def transact(identity: str, operation: dict) -> dict:
         if answer.get("error") or any("error" in result for result in answer["result"]):
             sys.exit(f"{server} rejected the transaction: {answer}")
         return answer["result"][0]
-    sys.exit("no server of OVN's northbound database answers")
+    sys.exit("no replica of OVN's northbound database responds")
 
 
 def send(server: str, identity: str, operation: dict) -> dict:

@@ -30,5 +30,5 @@ def refuse_change(resource: typing.Any, **wanted: typing.Any) -> None:
         if getattr(resource, attribute) != value:
             raise SystemExit(
                 f"network {resource.name} has {attribute} {getattr(resource, attribute)}, and cannot change to {value}; "
-                "remedy: set it back, or delete the network with what is on it"
+                "fix: set it back, or delete the network and its ports"
             )

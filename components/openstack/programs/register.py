@@ -50,7 +50,7 @@ def ensure_options(identity, user, options):
     """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
     if not user["enabled"] or not options.items() <= user["options"].items():
         identity.update("user", user, enabled=True, options=options)
-        log(f"exempted user {user['name']} from rules for people's passwords")
+        log(f"exempted user {user['name']} from the password rules")
 
 
 def ensure_user(identity, services, options, wanted):
@@ -90,7 +90,7 @@ def ensure_service(identity, region, wanted):
         log(f"created service {wanted['name']}")
     for surplus in known[1:]:
         identity.delete("service", surplus)
-        log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+        log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
     for interface, url in wanted["endpoints"].items():
         place = dict(service_id=service["id"], interface=interface, region_id=region)
         found = identity.list("endpoint", **place)

@@ -15,7 +15,7 @@ def main(configuration: str, region: str) -> None:
     compute = own_user.api(configuration, region, "compute")
     aggregates = compute.get("/os-aggregates").json()["aggregates"]
     if any(aggregate["name"] == NAME for aggregate in aggregates):
-        print(f"there is aggregate {NAME} already", flush=True)
+        print(f"aggregate {NAME} already exists", flush=True)
         return
     compute.post("/os-aggregates", json={"aggregate": {"name": NAME}})
     print(f"created aggregate {NAME}", flush=True)

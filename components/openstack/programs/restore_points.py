@@ -78,7 +78,7 @@ def main(action: str, *arguments: str) -> None:
         remedy = error.remedy if isinstance(error, backup_manifest.Unreadable) else backup_store.remedy_for(error)
         if not remedy:
             raise
-        sys.exit(f"{error}\n  remedy: {remedy}")
+        sys.exit(f"{error}\n  fix: {remedy}")
 
 
 if __name__ == "__main__":

@@ -82,7 +82,7 @@ class Node(http.server.BaseHTTPRequestHandler):
         path = pathlib.Path(os.path.realpath(urllib.parse.unquote(self.path)))
         try:
             if pathlib.Path(os.path.realpath(FOLDER)) not in path.parents:
-                raise PermissionError(errno.EPERM, "not in the folder of servers")
+                raise PermissionError(errno.EPERM, "not in the instances directory")
             action(path)
         except OSError as error:
             self.answer(500, error.strerror or str(error))

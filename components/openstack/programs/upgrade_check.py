@@ -41,9 +41,9 @@ def passes(command: tuple[str, ...]) -> bool:
 
 def main(release: str, image: str, deployment: str, *command: str) -> None:
     if not is_upgrade(running_image(deployment), release, image):
-        print("This is no upgrade: nothing to check.")
+        print("This is not an upgrade: nothing to check.")
     elif not passes(command):
-        sys.exit(f"The cloud is not ready for {release}, and nothing was migrated; remedy: mend what failed above")
+        sys.exit(f"The cloud is not ready for {release}, and nothing was migrated; fix: resolve the failed checks above")
 
 
 if __name__ == "__main__":

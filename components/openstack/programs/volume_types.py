@@ -26,19 +26,19 @@ def served(admin: context.RequestContext) -> set[str]:
 def offer(admin: context.RequestContext, name: str, known: dict | None, wanted: bool) -> None:
     if known is None and wanted:
         volume_types.create(admin, name, {"volume_backend_name": name})
-        print(f"volume type {name}: made")
+        print(f"volume type {name}: created")
     elif known and known["description"] == HIDDEN:
         volume_types.update(admin, known["id"], None, "", is_public=True)
-        print(f"volume type {name}: offered again")
+        print(f"volume type {name}: public again")
 
 
 def retire(admin: context.RequestContext, name: str, known: dict) -> None:
     try:
         volume_types.destroy(admin, known["id"])
-        print(f"volume type {name}: deleted, as its backend is gone")
+        print(f"volume type {name}: deleted, because its backend was removed")
     except exception.CinderException as reason:
         volume_types.update(admin, known["id"], None, HIDDEN, is_public=False)
-        print(f"volume type {name}: hidden, as its backend is gone, but not deleted: {reason}")
+        print(f"volume type {name}: hidden, because its backend was removed, but not deleted: {reason}")
 
 
 def main(*backends: str) -> None:
@@ -55,7 +55,7 @@ def main(*backends: str) -> None:
         if name == leads_to:
             retire(admin, name, known)
         else:
-            print(f"volume type {name}: leads to backend {leads_to}, which is gone; delete it, or have it lead elsewhere")
+            print(f"volume type {name}: uses the removed backend {leads_to}; delete it, or change its volume_backend_name")
 
 
 if __name__ == "__main__":

@@ -21,7 +21,7 @@ until error=$(mariadb "$@" --connect-timeout=5 -e "SELECT 1" 2>&1 >/dev/null </d
   fi
   if ((SECONDS >= deadline)); then
     echo "Cannot connect to MariaDB at $address after $deadline s: $error" >&2
-    echo "  remedy: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
+    echo "  fix: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
     exit 1
   fi
   sleep 1

@@ -36,7 +36,7 @@ const clients = (service: ServiceView) =>
 
 /** Two services on one database take each other's tables for their own. */
 export const ownDatabase: Rule = {
-  name: "every service has the cloud's database server, and databases of its own there",
+  name: "every service uses the cloud's MariaDB, with its own databases",
   broken: (cloud) => {
     const owners = new Map<string, string>();
     return forServices(cloud, (service) => {
@@ -62,9 +62,9 @@ function wrongUrl({ database }: CloudView, reading: Reading, owners: Map<string,
   owners.set(path, owner);
   const message =
     host !== database.host
-      ? `leads to ${host || "nowhere"}, and must lead to ${database.host}`
+      ? `points to ${host || "no host"}, but must point to ${database.host}`
       : owner !== service
-        ? `names the database ${path}, which is ${owner}'s; it must name one of ${service}'s own`
+        ? `uses the database ${path}, which belongs to ${owner}; it must use one of ${service}'s own`
         : undefined;
   return message === undefined ? [] : [wrong(reading, { message, secret: true })];
 }
@@ -74,7 +74,7 @@ const RESERVE = 20;
 
 /** Beyond its limit MariaDB refuses connections, and every service fails that needs one: error 1040. */
 export const databaseConnections: Rule = {
-  name: "the database takes all the connections that the services may open",
+  name: "MariaDB accepts all connections that the services can open",
   broken: (cloud) => {
     const found: Broken[] = [];
     const loads = cloud.services.map((service) => loadOf(service, found));
@@ -89,11 +89,11 @@ export const databaseConnections: Rule = {
       {
         services: by.map(({ service }) => service),
         message: [
-          `together they may open ${sum} connections, and the database takes ${maxConnections} (max_connections):`,
+          `together they can open ${sum} connections, but max_connections is ${maxConnections}:`,
           ...by.map(({ service, most, parts }) => `        ${service} ${most}: ${parts.join("; ")}`),
           `        reserve ${RESERVE}`,
         ].join("\n"),
-        remedy: `raise genestack:database maxConnections to ${sum} or more; or lower max_pool_size and max_overflow, workers, or replicas.max, of ${first} first`,
+        remedy: `raise genestack:database.maxConnections to ${sum} or more; or lower max_pool_size, max_overflow, workers or replicas.max, starting with ${first}`,
       },
     ];
   },
@@ -133,7 +133,7 @@ function loadOf(service: ServiceView, problems: Broken[]): Load {
 const unknownProcesses = (reading: Reading) =>
   wrong(reading, {
     message:
-      "must be a number: else there are as many processes as the node has processors, each with its connections",
+      "must be a number: otherwise the service starts one process per CPU core, each with its own connections",
   });
 
 /**
@@ -178,5 +178,5 @@ function poolOption(
 
 const unlimited = (reading: Reading) =>
   wrong(reading, {
-    message: "must be a limit: this one lets each process open as many connections as it likes",
+    message: "must be limited: this value lets each process open any number of connections",
   });

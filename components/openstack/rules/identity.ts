@@ -18,7 +18,7 @@ function expectNamed(
 
 /** A token is checked where it was made; clients without one are sent where they can reach it. */
 export const keystoneUrls: Rule = {
-  name: "Keystone is looked for where it is",
+  name: "all services use Keystone's internal URL",
   broken: ({ keystone, services }) => {
     if (!keystone) return [];
     const isAt = (url: string) => (reading: Reading) =>
@@ -51,7 +51,7 @@ function accepts(expression: string, password: string): boolean {
 
 /** No option of a user's exempts from this rule, and no service can be registered with a password that breaks it. */
 export const servicePasswords: Rule = {
-  name: "Keystone accepts the passwords of services",
+  name: "Keystone accepts the service passwords",
   broken: (cloud) =>
     forServices(
       cloud,
@@ -61,8 +61,8 @@ export const servicePasswords: Rule = {
           ["security_compliance", "password_regex"],
           (reading) => accepts(textOf(reading) ?? "", servicePassword),
           {
-            message: "must accept 32 letters and digits, which the passwords of services are",
-            remedy: "ask for more characters instead of special ones",
+            message: "must accept 32 letters and digits, the format of service passwords",
+            remedy: "require a longer password instead of special characters",
           },
         ),
       ["keystone"],
@@ -74,7 +74,7 @@ const REGION = /^((os_|barbican_|cinder_os_)?region_name|region_name_for_service
 
 /** A service that asks for endpoints of another region finds none. */
 export const sameRegion: Rule = {
-  name: "all services are of one region",
+  name: "all services are in one region",
   broken: (cloud) =>
     forServices(cloud, (service) =>
       expectNamed(

@@ -24,18 +24,18 @@ export const quorumQueues: Rule = {
       ...["rabbit_quorum_queue", "rabbit_transient_quorum_queue", "use_queue_manager"].flatMap((option) =>
         expect(speakers(service), ["oslo_messaging_rabbit", option], isOn, {
           message:
-            "must be true: all that use a queue declare it alike, and RabbitMQ refuses transient ones from 4.3 on",
+            "must be true: all clients must declare a queue alike, and RabbitMQ 4.3 refuses transient queues",
         }),
       ),
       ...expect(speakers(service), ["oslo_concurrency", "lock_path"], (reading) => Boolean(textOf(reading)), {
-        message: "must be a folder: the queue manager does not start without it",
+        message: "must be a directory: the queue manager does not start without it",
       }),
     ]),
 };
 
 /** Services that share a vhost take each other's replies, for the queue manager gives them queues of the same name. */
 export const ownVhost: Rule = {
-  name: "every service speaks to the cloud's queue, as its own user on its own vhost",
+  name: "every service uses the cloud's RabbitMQ, with its own user and vhost",
   broken: (cloud) =>
     forServices(cloud, (service) =>
       expect(
@@ -51,10 +51,10 @@ function wrongTransport({ queue }: CloudView, service: string, url = ""): string
   const { endpoints, path } = endpointsOf(url);
   const servers = endpoints.map(({ host, port }) => `${host}:${port ?? 5672}`).join(",");
   if (servers !== `${queue.host}:${queue.port}`)
-    return `leads to ${servers || "nowhere"}, and must lead to ${queue.host}:${queue.port}`;
+    return `points to ${servers || "no host"}, but must point to ${queue.host}:${queue.port}`;
   const user = endpoints[0]!.user;
-  if (user !== service) return `logs in as ${user || "nobody"}, and must log in as ${service}`;
-  return path === service ? undefined : `uses the vhost ${path || "/"}, and must use ${service}, its own`;
+  if (user !== service) return `connects as ${user || "no user"}, but must connect as ${service}`;
+  return path === service ? undefined : `uses the vhost ${path || "/"}, but must use its own, ${service}`;
 }
 
 const TOPIC = "notifications";
@@ -74,8 +74,8 @@ export const notifications: Rule = {
                 ["oslo_messaging_notifications", "driver"],
                 ({ texts }) => !texts.some((driver) => driver.startsWith("messaging")),
                 {
-                  message: `fills the queue ${TOPIC}, which nobody reads without Ceilometer`,
-                  remedy: `set driver: [noop] under genestack:${service.name}, or name in topics what your own consumer reads`,
+                  message: `fills the queue ${TOPIC}, which has no consumer without Ceilometer`,
+                  remedy: `set driver: [noop] under genestack:${service.name}, or set topics to those that your own consumer reads`,
                 },
               ),
             ),

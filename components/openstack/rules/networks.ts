@@ -20,7 +20,7 @@ export const metadataSecret: Rule = {
     const checked = readings(nova, "neutron", "metadata_proxy_shared_secret").filter(({ unset }) => !unset);
     return [
       ...expect(nova, ["neutron", "service_metadata_proxy"], isOn, {
-        message: "must be true: without it anyone on the network may claim to be any instance",
+        message: "must be true: otherwise anyone on the network can impersonate any instance",
       }),
       ...(checked.length === 0 ? noSecret(nova, signed) : []),
       ...signed.flatMap((reading) => otherSecret(reading, checked)),
@@ -38,7 +38,7 @@ function noSecret(nova: ServiceView, signed: Reading[]): Broken[] {
     .map((reading) =>
       wrong(reading, {
         message: "must come from the Secret of Neutron's metadata agent, but is not set",
-        remedy: `take it from ${signed[0]!.secret ?? "that Secret"}`,
+        remedy: `read it from ${signed[0]!.secret ?? "that Secret"}`,
         secret: true,
       }),
     );
@@ -48,11 +48,11 @@ function otherSecret(agent: Reading, checked: Reading[]): Broken[] {
   const sourceOf = ({ secret, unset }: Reading) => (unset ? "nowhere" : (secret ?? "plain text"));
   const same = (one: Reading) => one.secret !== undefined && one.secret === agent.secret;
   const other = checked.find((one) => !same(one));
-  if (!other) return agent.secret ? [] : [wrong(agent, fromSecret("a Secret that Nova reads as well"))];
+  if (!other) return agent.secret ? [] : [wrong(agent, fromSecret("a Secret that Nova also reads"))];
   const message = `comes from ${sourceOf(agent)}, and Nova's from ${sourceOf(other)}; they must be the same`;
   const found = wrong(agent, {
     message,
-    remedy: "take both from the same Secret and key (name/key)",
+    remedy: "read both from the same Secret and key (name/key)",
     secret: true,
   });
   return [{ ...found, services: ["nova", "neutron"] }];
@@ -60,7 +60,7 @@ function otherSecret(agent: Reading, checked: Reading[]): Broken[] {
 
 const fromSecret = (where: string) => ({
   message: `must come from ${where}`,
-  remedy: "take it from there",
+  remedy: "read it from there",
   secret: true as const,
 });
 
@@ -73,7 +73,7 @@ const needs: Record<string, (octavia: ServiceView, cloud: CloudView) => Broken[]
 
 /** https://docs.openstack.org/octavia/latest/admin/providers/index.html */
 export const octaviaProviders: Rule = {
-  name: "Octavia's providers have what they need",
+  name: "Octavia's providers have their prerequisites",
   broken: (cloud) => {
     const octavia = find(cloud, "octavia");
     if (!octavia) return [];
@@ -104,8 +104,8 @@ function needsInstances(octavia: ServiceView, cloud: CloudView): Broken[] {
   if (missing.length === 0) return [];
   return readings(octavia, "api_settings", "enabled_provider_drivers").map((reading) =>
     wrong(reading, {
-      message: `has amphora, whose load balancers are instances, but there is no ${missing.join(", no ")}`,
-      remedy: `deploy ${missing.join(", ")}, or take amphora away`,
+      message: `includes amphora, which runs load balancers as instances, but the cloud has no ${missing.join(", no ")}`,
+      remedy: `deploy ${missing.join(", ")}, or remove amphora`,
     }),
   );
 }
@@ -116,7 +116,7 @@ function needsOvn(octavia: ServiceView, cloud: CloudView): Broken[] {
     withContainers(octavia, runs("octavia-driver-agent")),
     ["driver_agent", "enabled_provider_agents"],
     (reading) => itemsOf(reading).includes("ovn"),
-    { message: "must have ovn, which enabled_provider_drivers has" },
+    { message: "must include ovn, because enabled_provider_drivers does" },
   );
   const neutron = find(cloud, "neutron");
   if (!neutron) return agent;
@@ -130,7 +130,7 @@ function needsOvn(octavia: ServiceView, cloud: CloudView): Broken[] {
   return [
     ...agent,
     ...expect(servers, ["ml2", "mechanism_drivers"], (reading) => itemsOf(reading).includes("ovn"), {
-      message: "must have ovn, for Octavia's provider of that name",
+      message: "must include ovn, for Octavia's OVN provider",
     }),
     ...["ovn_nb_connection", "ovn_sb_connection"].flatMap((option) => {
       const theirs = readings(servers, "ovn", option).map(textOf)[0];

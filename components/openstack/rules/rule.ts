@@ -26,7 +26,7 @@ export interface Broken {
 export function brokenText({ services, file, group, option, value, message, remedy }: Broken): string {
   const place = [file, group && `[${group}]`, option, value !== undefined && `= ${value}`].filter(Boolean);
   const where = [services.join(", "), place.join(" ")].filter(Boolean).join(": ");
-  return `${where}: ${message}\n      remedy: ${remedy}`;
+  return `${where}: ${message}\n      fix: ${remedy}`;
 }
 
 /** How a value of an option must be, and how it becomes so. */
@@ -54,7 +54,7 @@ export function expect(
 export function wrong(reading: Reading, { message, remedy, secret }: Expectation): Broken {
   const { service, group, option, place, unset, containers } = reading;
   const text = textOf(reading);
-  const set = `set it so under genestack:${service.name}, or take away what sets it otherwise`;
+  const set = `set that value under genestack:${service.name}, or remove the setting or patch that overrides it`;
   const value = secret || text === undefined ? {} : { value: `${shown(text)}${unset ? " (default)" : ""}` };
   return {
     services: [service.name],

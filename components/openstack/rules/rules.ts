@@ -35,7 +35,7 @@ export function checkRules(cloud: CloudView): void {
   });
   if (broken.length === 0) return;
   throw new UserError(
-    `the services do not fit together, ${broken.length === 1 ? "a rule is" : `${broken.length} rules are`} broken`,
+    `the services' configurations conflict: ${broken.length === 1 ? "one rule is" : `${broken.length} rules are`} violated`,
     { why: `\n  - ${broken.join("\n  - ")}` },
   );
 }

@@ -13,14 +13,14 @@ const tokenCheckers = ({ services }: CloudView): ServiceView[] =>
  * A service that asks for another role than the others refuses their tokens.
  */
 export const serviceTokens: Rule = {
-  name: "services accept each other's service tokens, and nobody else's",
+  name: "services accept only each other's service tokens",
   broken: (cloud) => {
     const checkers = tokenCheckers(cloud);
     const [first, usual] =
       checkers.flatMap((one) => roles(one).map((list) => [one.name, list] as const))[0] ?? [];
     return checkers.flatMap((service) => [
       ...expect(service, ["keystone_authtoken", "service_token_roles_required"], isOn, {
-        message: "must be true: without it any token counts as a service's",
+        message: "must be true: otherwise any token is accepted as a service token",
       }),
       ...expect(
         service,
@@ -34,7 +34,7 @@ export const serviceTokens: Rule = {
 
 /** A service that sends tokens which the receiver does not accept is refused whenever a user's token has expired. */
 export const serviceUsers: Rule = {
-  name: "who sends service tokens has a role that their receivers accept",
+  name: "senders of service tokens have a role that the receivers accept",
   broken: (cloud) => {
     const receivers = tokenCheckers(cloud).map((service) => ({
       name: service.name,
@@ -83,7 +83,7 @@ const same = (a: string[], b: string[]) => a.length === b.length && a.every((ite
  * again and again, and revoked ones live on.
  */
 export const sameCache: Rule = {
-  name: "the cache is the same for all",
+  name: "all services use the same cache",
   broken: (cloud) => {
     const all = cloud.cache.servers.join(",");
     const message = `must be ${all}, in this order`;

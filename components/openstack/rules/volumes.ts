@@ -4,7 +4,7 @@ import { expect, type Rule } from "./rule";
 
 /** Cinder encrypts a volume with a key that Nova fetches to open it, and Glance deletes with the image made from it. */
 export const sameKeyManager: Rule = {
-  name: "keys of encrypted volumes are where all services look for them",
+  name: "all services use the same key manager for encrypted volumes",
   broken: (cloud) => {
     const [first, ...others] = ["cinder", "nova", "glance"].flatMap((name) => find(cloud, name) ?? []);
     const [reading] = first ? readings(first, "key_manager", "backend") : [];

@@ -45,7 +45,7 @@ func (c *Cloud) makeOwnProject(ctx context.Context) (string, error) {
 	body := object{"name": projectName, "description": projectDescription, "domain_id": c.ids["domain"]}
 	answer, err := c.call(ctx, nil, "POST", "keystone", "/projects", object{"project": body})
 	if err != nil {
-		return "", fmt.Errorf("cannot make the project %s: %w", projectName, err)
+		return "", fmt.Errorf("cannot create the project %s: %w", projectName, err)
 	}
 	entry, err := project.parse(answer)
 	return project.referenceOf(entry), err

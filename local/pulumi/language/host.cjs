@@ -23,7 +23,7 @@ function requireFrom(folder) {
   try {
     return createRequire(createRequire(join(folder, "index.js")).resolve("@pulumi/pulumi/package.json"));
   } catch {
-    process.stderr.write(`error: @pulumi/pulumi is not installed in ${folder}\n  remedy: npm ci\n`);
+    process.stderr.write(`error: @pulumi/pulumi is not installed in ${folder}\n  fix: npm ci\n`);
     process.exit(1);
   }
 }
@@ -172,7 +172,7 @@ function refuse(call, reply) {
   const error = {
     code: grpc.status.UNIMPLEMENTED,
     details:
-      "the language host of the local cluster does not do this; remedy: install Pulumi (https://www.pulumi.com/docs/install/)",
+      "the language host of the local cluster does not do this; fix: install Pulumi (https://www.pulumi.com/docs/install/)",
   };
   if (reply) reply(error);
   else call.emit("error", error);

@@ -317,7 +317,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-8691259c37e7
+                      name: backup-direct-restore-programs-314dc930dae1
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -478,7 +478,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-0e23ecc190fa
+                      name: backup-drill-programs-4f636926e4de
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -658,7 +658,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-365f2aff2bbf
+                      name: backup-before-programs-4eb5abf486b2
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -666,7 +666,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-7645fd1ffe5d
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-7e2672b3f9dc
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -678,7 +678,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-7645fd1ffe5d
+  name: backup-before-7e2672b3f9dc
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -828,7 +828,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-365f2aff2bbf
+                  name: backup-before-programs-4eb5abf486b2
         - emptyDir: {}
           name: work
 ---
@@ -924,7 +924,7 @@ spec:
               - configMap:
                   name: backup-key-programs-56357d3494f0
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-365f2aff2bbf
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-4eb5abf486b2
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -948,7 +948,7 @@ data:
 
     # How files of `openssl enc` begin.
     OPENSSL_MAGIC = b"Salted__"
-    NO_GPG = "the image of the backup pods has no gpg\n  remedy: rebuild it with `genestack images push`, or add gpg to it"
+    NO_GPG = "the image of the backup pods has no gpg\n  fix: rebuild it with `genestack images push`, or add gpg to it"
 
 
     @functools.cache
@@ -959,7 +959,7 @@ data:
 
     def warnings() -> list[str]:
         """What weakens new backups. Refusing them would be worse: every update waits for one."""
-        short = "the encryption key has fewer than 32 characters\n  remedy: replace it, and keep the old one for older backups"
+        short = "the encryption key has fewer than 32 characters\n  fix: replace it, and keep the old one for older backups"
         return [
             *([short] if len(os.environb[b"BACKUP_KEY"]) < 32 else []),
             *([] if shutil.which("gpg") else [f"encrypting with OpenSSL, because {NO_GPG}"]),
@@ -1061,7 +1061,7 @@ data:
             prefixes = tuple(f"{service}-" for service in services)
             secrets = {name: data for name, data in secrets.items() if name.startswith(prefixes)}
         (work / "keys.json").write_text(json.dumps(secrets))
-        print(f"{point}: is what was written{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
+        print(f"{point}: verified{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
 
 
     def choose(asked: str) -> Choice:
@@ -1082,7 +1082,7 @@ data:
                 # The replay stops within the last part.
                 return point, log[: bisect.bisect_left(times, asked) + 1]
         known = ", ".join(point for point, manifest in manifests.items() if backup_manifest.is_own(manifest))
-        sys.exit(f"there is no restore point {asked}\n  remedy: choose one of {known or 'none: there are none'}")
+        sys.exit(f"backup {asked} does not exist\n  fix: choose one of {known or 'the backups, but there are none'}")
 
 
     def choose_latest(manifests: Manifests, logs: dict[str, list[str]]) -> Choice:
@@ -1091,12 +1091,12 @@ data:
             others = [point for point, manifest in manifests.items() if not backup_manifest.is_own(manifest)]
             if others:
                 return others[-1], []
-            sys.exit("there is no restore point yet\n  remedy: genestack backup")
+            sys.exit("there is no backup yet\n  fix: genestack backup")
         end, point = max((backup_log.time_of(log[-1]) if log else point, point) for point, log in logs.items())
         for name, manifest in manifests.items():
             # Falling back silently would lose more data than the user expects.
             if name > end and isinstance(manifest, Damaged):
-                sys.exit(f"{manifest}\n  remedy: restore {end}, the latest readable state, or take a new backup")
+                sys.exit(f"{manifest}\n  fix: restore {end}, the latest readable state, or take a new backup")
         return point, logs[point]
 
 
@@ -1114,18 +1114,18 @@ data:
         """Refuses data that this cloud cannot use."""
         cloud, today = configuration()["cloud"], configuration()["releases"]
         if manifest["cloud"] != cloud:
-            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, if this cloud is to be that one"
-            sys.exit(f"restore point {point} is of the cloud {manifest['cloud']}, and this is {cloud}\n  remedy: {remedy}")
+            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, to restore that cloud here"
+            sys.exit(f"backup {point} belongs to the cloud {manifest['cloud']}, not to {cloud}\n  fix: {remedy}")
         missing = [service for service in services if service not in manifest["databases"]]
         if missing:
-            sys.exit(f"restore point {point} has no database of {', '.join(missing)}\n  remedy: choose a newer one")
+            sys.exit(f"backup {point} has no database for {', '.join(missing)}\n  fix: choose a newer one")
         newer = [
             f"genestack:{service}.release to {then}"
             for service, then in manifest["releases"].items()
             if service in today and (not services or service in services) and then > today[service]
         ]
         if newer:
-            sys.exit(f"restore point {point} has tables of newer releases\n  remedy: set {', '.join(newer)}")
+            sys.exit(f"backup {point} has database schemas of newer releases\n  fix: set {', '.join(newer)}")
   backup_follow.py: |
     """Uploads the dumps and log parts that follow-databases.sh writes.
 
@@ -1298,7 +1298,7 @@ data:
             merged = merge(name, secrets[name], current)
             if merged != current:
                 keys.call(name, keys.patch_of(found, {key: base64.b64decode(value) for key, value in merged.items()}))
-            print(f"{name}: has the keys of the backup")
+            print(f"{name}: restored the keys from the backup")
 
 
     def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
@@ -1310,7 +1310,7 @@ data:
                 if error.code != 404:
                     raise
             time.sleep(1)
-        sys.exit(f"there is no Secret {name}")
+        sys.exit(f"Secret {name} does not exist")
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
@@ -1419,14 +1419,14 @@ data:
 
     class Damaged(Unreadable):
         def __init__(self, point: str, file: str) -> None:
-            super().__init__(f"restore point {point} is damaged: {file} is not what was written")
+            super().__init__(f"backup {point} is damaged: {file} failed verification")
             self.remedy = "choose another one"
 
 
     class OtherKey(Unreadable):
         def __init__(self, point: str) -> None:
-            super().__init__(f"restore point {point} was encrypted with another key")
-            self.remedy = f"put the key that it was made with into the Secret {configuration()['keySecret']}"
+            super().__init__(f"backup {point} was encrypted with another key")
+            self.remedy = f"put its original key in the Secret {configuration()['keySecret']}"
 
 
     def seal_of(manifest: dict) -> str:
@@ -1540,7 +1540,7 @@ data:
             if not remedy_for(error):
                 raise
             remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
-            print(f"Warning: cannot delete expired backups: {error}\n  remedy: {remedy}", file=sys.stderr)
+            print(f"Warning: cannot delete expired backups: {error}\n  fix: {remedy}", file=sys.stderr)
 
 
     def expired(keep_points: int, keep_days: int) -> list[str]:
@@ -1588,7 +1588,7 @@ data:
                     raise
                 if time.monotonic() >= deadline:
                     remedy = "check that it is running and that no NetworkPolicy or firewall blocks the connection"
-                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  remedy: {remedy}")
+                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  fix: {remedy}")
             time.sleep(1)
 
 
@@ -1633,7 +1633,7 @@ data:
         listing = work / "databases.tsv"
         databases = read_table(listing)
         if not databases:
-            print("there are no databases yet, and nothing to save")
+            print("there are no databases to back up yet")
             return None
         secrets = backup_keys.read_secrets()
         (work / "keys.json").write_text(json.dumps(secrets))
@@ -1815,7 +1815,7 @@ data:
     def remedy_for(error: Exception) -> str | None:
         """None unless the error comes from the store."""
         if getattr(error, "errno", None) == errno.ENOSPC:
-            return "set genestack:backup.target to a larger size; or keep fewer, with genestack:backup.keep"
+            return "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
         if "CERTIFICATE_VERIFY_FAILED" in str(error) and type(error).__module__.startswith("botocore."):
             return "add the store's CA certificate as ca.crt to the Secret of genestack:backup.target"
         is_file_error = isinstance(error, OSError) and not isinstance(error, urllib.error.URLError)
@@ -2130,7 +2130,7 @@ data:
             remedy = error.remedy if isinstance(error, backup_manifest.Unreadable) else backup_store.remedy_for(error)
             if not remedy:
                 raise
-            sys.exit(f"{error}\n  remedy: {remedy}")
+            sys.exit(f"{error}\n  fix: {remedy}")
 
 
     if __name__ == "__main__":
@@ -2184,7 +2184,7 @@ data:
       fi
       if ((SECONDS >= deadline)); then
         echo "Cannot connect to MariaDB at $address after $deadline s: $error" >&2
-        echo "  remedy: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
+        echo "  fix: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
         exit 1
       fi
       sleep 1
@@ -2198,10 +2198,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-365f2aff2bbf
+  name: backup-before-programs-4eb5abf486b2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-8691259c37e7
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-314dc930dae1
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -2253,7 +2253,7 @@ data:
 
     # How files of `openssl enc` begin.
     OPENSSL_MAGIC = b"Salted__"
-    NO_GPG = "the image of the backup pods has no gpg\n  remedy: rebuild it with `genestack images push`, or add gpg to it"
+    NO_GPG = "the image of the backup pods has no gpg\n  fix: rebuild it with `genestack images push`, or add gpg to it"
 
 
     @functools.cache
@@ -2264,7 +2264,7 @@ data:
 
     def warnings() -> list[str]:
         """What weakens new backups. Refusing them would be worse: every update waits for one."""
-        short = "the encryption key has fewer than 32 characters\n  remedy: replace it, and keep the old one for older backups"
+        short = "the encryption key has fewer than 32 characters\n  fix: replace it, and keep the old one for older backups"
         return [
             *([short] if len(os.environb[b"BACKUP_KEY"]) < 32 else []),
             *([] if shutil.which("gpg") else [f"encrypting with OpenSSL, because {NO_GPG}"]),
@@ -2366,7 +2366,7 @@ data:
             prefixes = tuple(f"{service}-" for service in services)
             secrets = {name: data for name, data in secrets.items() if name.startswith(prefixes)}
         (work / "keys.json").write_text(json.dumps(secrets))
-        print(f"{point}: is what was written{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
+        print(f"{point}: verified{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
 
 
     def choose(asked: str) -> Choice:
@@ -2387,7 +2387,7 @@ data:
                 # The replay stops within the last part.
                 return point, log[: bisect.bisect_left(times, asked) + 1]
         known = ", ".join(point for point, manifest in manifests.items() if backup_manifest.is_own(manifest))
-        sys.exit(f"there is no restore point {asked}\n  remedy: choose one of {known or 'none: there are none'}")
+        sys.exit(f"backup {asked} does not exist\n  fix: choose one of {known or 'the backups, but there are none'}")
 
 
     def choose_latest(manifests: Manifests, logs: dict[str, list[str]]) -> Choice:
@@ -2396,12 +2396,12 @@ data:
             others = [point for point, manifest in manifests.items() if not backup_manifest.is_own(manifest)]
             if others:
                 return others[-1], []
-            sys.exit("there is no restore point yet\n  remedy: genestack backup")
+            sys.exit("there is no backup yet\n  fix: genestack backup")
         end, point = max((backup_log.time_of(log[-1]) if log else point, point) for point, log in logs.items())
         for name, manifest in manifests.items():
             # Falling back silently would lose more data than the user expects.
             if name > end and isinstance(manifest, Damaged):
-                sys.exit(f"{manifest}\n  remedy: restore {end}, the latest readable state, or take a new backup")
+                sys.exit(f"{manifest}\n  fix: restore {end}, the latest readable state, or take a new backup")
         return point, logs[point]
 
 
@@ -2419,18 +2419,18 @@ data:
         """Refuses data that this cloud cannot use."""
         cloud, today = configuration()["cloud"], configuration()["releases"]
         if manifest["cloud"] != cloud:
-            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, if this cloud is to be that one"
-            sys.exit(f"restore point {point} is of the cloud {manifest['cloud']}, and this is {cloud}\n  remedy: {remedy}")
+            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, to restore that cloud here"
+            sys.exit(f"backup {point} belongs to the cloud {manifest['cloud']}, not to {cloud}\n  fix: {remedy}")
         missing = [service for service in services if service not in manifest["databases"]]
         if missing:
-            sys.exit(f"restore point {point} has no database of {', '.join(missing)}\n  remedy: choose a newer one")
+            sys.exit(f"backup {point} has no database for {', '.join(missing)}\n  fix: choose a newer one")
         newer = [
             f"genestack:{service}.release to {then}"
             for service, then in manifest["releases"].items()
             if service in today and (not services or service in services) and then > today[service]
         ]
         if newer:
-            sys.exit(f"restore point {point} has tables of newer releases\n  remedy: set {', '.join(newer)}")
+            sys.exit(f"backup {point} has database schemas of newer releases\n  fix: set {', '.join(newer)}")
   backup_follow.py: |
     """Uploads the dumps and log parts that follow-databases.sh writes.
 
@@ -2603,7 +2603,7 @@ data:
             merged = merge(name, secrets[name], current)
             if merged != current:
                 keys.call(name, keys.patch_of(found, {key: base64.b64decode(value) for key, value in merged.items()}))
-            print(f"{name}: has the keys of the backup")
+            print(f"{name}: restored the keys from the backup")
 
 
     def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
@@ -2615,7 +2615,7 @@ data:
                 if error.code != 404:
                     raise
             time.sleep(1)
-        sys.exit(f"there is no Secret {name}")
+        sys.exit(f"Secret {name} does not exist")
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
@@ -2724,14 +2724,14 @@ data:
 
     class Damaged(Unreadable):
         def __init__(self, point: str, file: str) -> None:
-            super().__init__(f"restore point {point} is damaged: {file} is not what was written")
+            super().__init__(f"backup {point} is damaged: {file} failed verification")
             self.remedy = "choose another one"
 
 
     class OtherKey(Unreadable):
         def __init__(self, point: str) -> None:
-            super().__init__(f"restore point {point} was encrypted with another key")
-            self.remedy = f"put the key that it was made with into the Secret {configuration()['keySecret']}"
+            super().__init__(f"backup {point} was encrypted with another key")
+            self.remedy = f"put its original key in the Secret {configuration()['keySecret']}"
 
 
     def seal_of(manifest: dict) -> str:
@@ -2845,7 +2845,7 @@ data:
             if not remedy_for(error):
                 raise
             remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
-            print(f"Warning: cannot delete expired backups: {error}\n  remedy: {remedy}", file=sys.stderr)
+            print(f"Warning: cannot delete expired backups: {error}\n  fix: {remedy}", file=sys.stderr)
 
 
     def expired(keep_points: int, keep_days: int) -> list[str]:
@@ -2893,7 +2893,7 @@ data:
                     raise
                 if time.monotonic() >= deadline:
                     remedy = "check that it is running and that no NetworkPolicy or firewall blocks the connection"
-                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  remedy: {remedy}")
+                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  fix: {remedy}")
             time.sleep(1)
 
 
@@ -2938,7 +2938,7 @@ data:
         listing = work / "databases.tsv"
         databases = read_table(listing)
         if not databases:
-            print("there are no databases yet, and nothing to save")
+            print("there are no databases to back up yet")
             return None
         secrets = backup_keys.read_secrets()
         (work / "keys.json").write_text(json.dumps(secrets))
@@ -3120,7 +3120,7 @@ data:
     def remedy_for(error: Exception) -> str | None:
         """None unless the error comes from the store."""
         if getattr(error, "errno", None) == errno.ENOSPC:
-            return "set genestack:backup.target to a larger size; or keep fewer, with genestack:backup.keep"
+            return "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
         if "CERTIFICATE_VERIFY_FAILED" in str(error) and type(error).__module__.startswith("botocore."):
             return "add the store's CA certificate as ca.crt to the Secret of genestack:backup.target"
         is_file_error = isinstance(error, OSError) and not isinstance(error, urllib.error.URLError)
@@ -3558,7 +3558,7 @@ data:
             remedy = error.remedy if isinstance(error, backup_manifest.Unreadable) else backup_store.remedy_for(error)
             if not remedy:
                 raise
-            sys.exit(f"{error}\n  remedy: {remedy}")
+            sys.exit(f"{error}\n  fix: {remedy}")
 
 
     if __name__ == "__main__":
@@ -3635,7 +3635,7 @@ data:
       fi
       if ((SECONDS >= deadline)); then
         echo "Cannot connect to MariaDB at $address after $deadline s: $error" >&2
-        echo "  remedy: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
+        echo "  fix: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
         exit 1
       fi
       sleep 1
@@ -3649,10 +3649,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-8691259c37e7
+  name: backup-direct-restore-programs-314dc930dae1
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-0e23ecc190fa
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-4f636926e4de
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3704,7 +3704,7 @@ data:
 
     # How files of `openssl enc` begin.
     OPENSSL_MAGIC = b"Salted__"
-    NO_GPG = "the image of the backup pods has no gpg\n  remedy: rebuild it with `genestack images push`, or add gpg to it"
+    NO_GPG = "the image of the backup pods has no gpg\n  fix: rebuild it with `genestack images push`, or add gpg to it"
 
 
     @functools.cache
@@ -3715,7 +3715,7 @@ data:
 
     def warnings() -> list[str]:
         """What weakens new backups. Refusing them would be worse: every update waits for one."""
-        short = "the encryption key has fewer than 32 characters\n  remedy: replace it, and keep the old one for older backups"
+        short = "the encryption key has fewer than 32 characters\n  fix: replace it, and keep the old one for older backups"
         return [
             *([short] if len(os.environb[b"BACKUP_KEY"]) < 32 else []),
             *([] if shutil.which("gpg") else [f"encrypting with OpenSSL, because {NO_GPG}"]),
@@ -3817,7 +3817,7 @@ data:
             prefixes = tuple(f"{service}-" for service in services)
             secrets = {name: data for name, data in secrets.items() if name.startswith(prefixes)}
         (work / "keys.json").write_text(json.dumps(secrets))
-        print(f"{point}: is what was written{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
+        print(f"{point}: verified{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
 
 
     def choose(asked: str) -> Choice:
@@ -3838,7 +3838,7 @@ data:
                 # The replay stops within the last part.
                 return point, log[: bisect.bisect_left(times, asked) + 1]
         known = ", ".join(point for point, manifest in manifests.items() if backup_manifest.is_own(manifest))
-        sys.exit(f"there is no restore point {asked}\n  remedy: choose one of {known or 'none: there are none'}")
+        sys.exit(f"backup {asked} does not exist\n  fix: choose one of {known or 'the backups, but there are none'}")
 
 
     def choose_latest(manifests: Manifests, logs: dict[str, list[str]]) -> Choice:
@@ -3847,12 +3847,12 @@ data:
             others = [point for point, manifest in manifests.items() if not backup_manifest.is_own(manifest)]
             if others:
                 return others[-1], []
-            sys.exit("there is no restore point yet\n  remedy: genestack backup")
+            sys.exit("there is no backup yet\n  fix: genestack backup")
         end, point = max((backup_log.time_of(log[-1]) if log else point, point) for point, log in logs.items())
         for name, manifest in manifests.items():
             # Falling back silently would lose more data than the user expects.
             if name > end and isinstance(manifest, Damaged):
-                sys.exit(f"{manifest}\n  remedy: restore {end}, the latest readable state, or take a new backup")
+                sys.exit(f"{manifest}\n  fix: restore {end}, the latest readable state, or take a new backup")
         return point, logs[point]
 
 
@@ -3870,18 +3870,18 @@ data:
         """Refuses data that this cloud cannot use."""
         cloud, today = configuration()["cloud"], configuration()["releases"]
         if manifest["cloud"] != cloud:
-            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, if this cloud is to be that one"
-            sys.exit(f"restore point {point} is of the cloud {manifest['cloud']}, and this is {cloud}\n  remedy: {remedy}")
+            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, to restore that cloud here"
+            sys.exit(f"backup {point} belongs to the cloud {manifest['cloud']}, not to {cloud}\n  fix: {remedy}")
         missing = [service for service in services if service not in manifest["databases"]]
         if missing:
-            sys.exit(f"restore point {point} has no database of {', '.join(missing)}\n  remedy: choose a newer one")
+            sys.exit(f"backup {point} has no database for {', '.join(missing)}\n  fix: choose a newer one")
         newer = [
             f"genestack:{service}.release to {then}"
             for service, then in manifest["releases"].items()
             if service in today and (not services or service in services) and then > today[service]
         ]
         if newer:
-            sys.exit(f"restore point {point} has tables of newer releases\n  remedy: set {', '.join(newer)}")
+            sys.exit(f"backup {point} has database schemas of newer releases\n  fix: set {', '.join(newer)}")
   backup_follow.py: |
     """Uploads the dumps and log parts that follow-databases.sh writes.
 
@@ -4054,7 +4054,7 @@ data:
             merged = merge(name, secrets[name], current)
             if merged != current:
                 keys.call(name, keys.patch_of(found, {key: base64.b64decode(value) for key, value in merged.items()}))
-            print(f"{name}: has the keys of the backup")
+            print(f"{name}: restored the keys from the backup")
 
 
     def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
@@ -4066,7 +4066,7 @@ data:
                 if error.code != 404:
                     raise
             time.sleep(1)
-        sys.exit(f"there is no Secret {name}")
+        sys.exit(f"Secret {name} does not exist")
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
@@ -4175,14 +4175,14 @@ data:
 
     class Damaged(Unreadable):
         def __init__(self, point: str, file: str) -> None:
-            super().__init__(f"restore point {point} is damaged: {file} is not what was written")
+            super().__init__(f"backup {point} is damaged: {file} failed verification")
             self.remedy = "choose another one"
 
 
     class OtherKey(Unreadable):
         def __init__(self, point: str) -> None:
-            super().__init__(f"restore point {point} was encrypted with another key")
-            self.remedy = f"put the key that it was made with into the Secret {configuration()['keySecret']}"
+            super().__init__(f"backup {point} was encrypted with another key")
+            self.remedy = f"put its original key in the Secret {configuration()['keySecret']}"
 
 
     def seal_of(manifest: dict) -> str:
@@ -4296,7 +4296,7 @@ data:
             if not remedy_for(error):
                 raise
             remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
-            print(f"Warning: cannot delete expired backups: {error}\n  remedy: {remedy}", file=sys.stderr)
+            print(f"Warning: cannot delete expired backups: {error}\n  fix: {remedy}", file=sys.stderr)
 
 
     def expired(keep_points: int, keep_days: int) -> list[str]:
@@ -4344,7 +4344,7 @@ data:
                     raise
                 if time.monotonic() >= deadline:
                     remedy = "check that it is running and that no NetworkPolicy or firewall blocks the connection"
-                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  remedy: {remedy}")
+                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  fix: {remedy}")
             time.sleep(1)
 
 
@@ -4389,7 +4389,7 @@ data:
         listing = work / "databases.tsv"
         databases = read_table(listing)
         if not databases:
-            print("there are no databases yet, and nothing to save")
+            print("there are no databases to back up yet")
             return None
         secrets = backup_keys.read_secrets()
         (work / "keys.json").write_text(json.dumps(secrets))
@@ -4571,7 +4571,7 @@ data:
     def remedy_for(error: Exception) -> str | None:
         """None unless the error comes from the store."""
         if getattr(error, "errno", None) == errno.ENOSPC:
-            return "set genestack:backup.target to a larger size; or keep fewer, with genestack:backup.keep"
+            return "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
         if "CERTIFICATE_VERIFY_FAILED" in str(error) and type(error).__module__.startswith("botocore."):
             return "add the store's CA certificate as ca.crt to the Secret of genestack:backup.target"
         is_file_error = isinstance(error, OSError) and not isinstance(error, urllib.error.URLError)
@@ -4972,7 +4972,7 @@ data:
             remedy = error.remedy if isinstance(error, backup_manifest.Unreadable) else backup_store.remedy_for(error)
             if not remedy:
                 raise
-            sys.exit(f"{error}\n  remedy: {remedy}")
+            sys.exit(f"{error}\n  fix: {remedy}")
 
 
     if __name__ == "__main__":
@@ -5080,7 +5080,7 @@ data:
       fi
       if ((SECONDS >= deadline)); then
         echo "Cannot connect to MariaDB at $address after $deadline s: $error" >&2
-        echo "  remedy: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
+        echo "  fix: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
         exit 1
       fi
       sleep 1
@@ -5094,7 +5094,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-0e23ecc190fa
+  name: backup-drill-programs-4f636926e4de
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4

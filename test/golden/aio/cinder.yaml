@@ -2014,7 +2014,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-2091301ae1f3
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-7705744c0454
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2026,7 +2026,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-2091301ae1f3
+  name: cinder-register-7705744c0454
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2176,9 +2176,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-register-programs-506e5630ea82
+                  name: cinder-register-programs-2192035782fb
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-c4c3514f0dc9
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-f965aec2d9cb
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2190,7 +2190,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-volume-types-c4c3514f0dc9
+  name: cinder-volume-types-f965aec2d9cb
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2413,7 +2413,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-volume-types-programs-737353296543
+                  name: cinder-volume-types-programs-8a29ca7b080c
         - emptyDir: {}
           name: state
 ---
@@ -2906,7 +2906,7 @@ metadata:
   name: cinder-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-506e5630ea82
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-2192035782fb
 apiVersion: v1
 data:
   administrator.py: |
@@ -2944,12 +2944,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -3055,7 +3055,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -3095,7 +3095,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -3185,7 +3185,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-programs-506e5630ea82
+  name: cinder-register-programs-2192035782fb
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-service-clean-programs-9cba104e0bce
@@ -3410,7 +3410,7 @@ metadata:
   name: cinder-volume-files-programs-aeab53ee594d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-volume-types-programs-737353296543
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-volume-types-programs-8a29ca7b080c
 apiVersion: v1
 data:
   cinder_database.py: |
@@ -3455,19 +3455,19 @@ data:
     def offer(admin: context.RequestContext, name: str, known: dict | None, wanted: bool) -> None:
         if known is None and wanted:
             volume_types.create(admin, name, {"volume_backend_name": name})
-            print(f"volume type {name}: made")
+            print(f"volume type {name}: created")
         elif known and known["description"] == HIDDEN:
             volume_types.update(admin, known["id"], None, "", is_public=True)
-            print(f"volume type {name}: offered again")
+            print(f"volume type {name}: public again")
 
 
     def retire(admin: context.RequestContext, name: str, known: dict) -> None:
         try:
             volume_types.destroy(admin, known["id"])
-            print(f"volume type {name}: deleted, as its backend is gone")
+            print(f"volume type {name}: deleted, because its backend was removed")
         except exception.CinderException as reason:
             volume_types.update(admin, known["id"], None, HIDDEN, is_public=False)
-            print(f"volume type {name}: hidden, as its backend is gone, but not deleted: {reason}")
+            print(f"volume type {name}: hidden, because its backend was removed, but not deleted: {reason}")
 
 
     def main(*backends: str) -> None:
@@ -3484,7 +3484,7 @@ data:
             if name == leads_to:
                 retire(admin, name, known)
             else:
-                print(f"volume type {name}: leads to backend {leads_to}, which is gone; delete it, or have it lead elsewhere")
+                print(f"volume type {name}: uses the removed backend {leads_to}; delete it, or change its volume_backend_name")
 
 
     if __name__ == "__main__":
@@ -3498,7 +3498,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-volume-types-programs-737353296543
+  name: cinder-volume-types-programs-8a29ca7b080c
   namespace: openstack
 ---
 # kubernetes:core/v1:PersistentVolumeClaim cinder-chart/PersistentVolumeClaim/openstack/cinder-backups

@@ -255,7 +255,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-programs-15e27bf91ade
+                  name: glance-api-programs-7900212222dd
 ---
 # kubernetes:autoscaling/v2:HorizontalPodAutoscaler glance-chart/HorizontalPodAutoscaler/openstack/glance-api
 apiVersion: autoscaling/v2
@@ -1150,7 +1150,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-132cb564719a
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-9b7754211eba
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1162,7 +1162,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-132cb564719a
+  name: glance-register-9b7754211eba
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1312,7 +1312,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-register-programs-50da4ae2c0cb
+                  name: glance-register-programs-9f0f8d2aa836
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-conf-7d828bbe9182
 apiVersion: v1
@@ -1417,11 +1417,11 @@ metadata:
   name: glance-api-conf-7d828bbe9182
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-15e27bf91ade
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-7900212222dd
 apiVersion: v1
 data:
   answers.py: |
-    """Tells whether a restart would help a program that serves: it gives no answer, although the database is there.
+    """Tells whether a restart would help a program that serves: it gives no response, although the database is reachable.
 
     While the database is away, its requests wait for it, and a restart would only lose them.
 
@@ -1457,7 +1457,7 @@ data:
 
     def main(port: str, path: str, database_host: str, database_port: str) -> None:
         if not answered(int(port), path) and greets(database_host, int(database_port)):
-            sys.exit("no answer, although the database is there")
+            sys.exit("no response, although the database is reachable")
 
 
     if __name__ == "__main__":
@@ -1531,7 +1531,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-api-programs-15e27bf91ade
+  name: glance-api-programs-7900212222dd
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-db-sh-c823e362af28
@@ -1665,7 +1665,7 @@ metadata:
   name: glance-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-50da4ae2c0cb
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-9f0f8d2aa836
 apiVersion: v1
 data:
   administrator.py: |
@@ -1703,12 +1703,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -1814,7 +1814,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -1854,7 +1854,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1935,7 +1935,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-programs-50da4ae2c0cb
+  name: glance-register-programs-9f0f8d2aa836
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-seed-py-cd792aef1707

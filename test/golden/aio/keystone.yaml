@@ -819,7 +819,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-bootstrap-ad8a69583045
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-bootstrap-70be319b7ab8
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -831,7 +831,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-bootstrap-ad8a69583045
+  name: keystone-bootstrap-70be319b7ab8
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1034,7 +1034,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-bootstrap-py-3b7d1ec023ee
+                  name: keystone-bootstrap-py-71ee6b9e967c
         - emptyDir: {}
           name: state
 ---
@@ -1471,7 +1471,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-4c16abbe3e41
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-983b44e2ed17
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1483,7 +1483,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-4c16abbe3e41
+  name: keystone-deregister-983b44e2ed17
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1665,7 +1665,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-deregister-programs-c9727ecdc87a
+                  name: keystone-deregister-programs-15c65ed709b4
         - emptyDir: {}
           name: state
 ---
@@ -1933,7 +1933,7 @@ metadata:
   name: keystone-api-programs-4d22c3f427f8
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-py-3b7d1ec023ee
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-py-71ee6b9e967c
 apiVersion: v1
 data:
   bootstrap.py: |
@@ -2016,7 +2016,7 @@ data:
         except ImportError as error:
             sys.exit(
                 f"Keystone's image has no LDAP: {error}\n"
-                "  remedy: set genestack:keystone.image to one with python-ldap and ldappool"
+                "  fix: set genestack:keystone.image to one with python-ldap and ldappool"
             )
 
 
@@ -2037,7 +2037,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-bootstrap-py-3b7d1ec023ee
+  name: keystone-bootstrap-py-71ee6b9e967c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-conf-4e14a516fe5d
@@ -2091,7 +2091,7 @@ metadata:
   name: keystone-conf-4e14a516fe5d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-c9727ecdc87a
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-15c65ed709b4
 apiVersion: v1
 data:
   administrator.py: |
@@ -2129,12 +2129,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   deregister.py: |
     """Takes out of Keystone's catalogue what this cloud no longer has: services that are not deployed, whose users are
     disabled, and its endpoints in regions that it has left.
@@ -2257,7 +2257,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-programs-c9727ecdc87a
+  name: keystone-deregister-programs-15c65ed709b4
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-fernet-setup-programs-56357d3494f0

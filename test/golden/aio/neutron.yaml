@@ -433,7 +433,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-api-programs-6ac10f6c2b89
+                  name: neutron-api-programs-0bec465a9e10
         - emptyDir: {}
           name: state
 ---
@@ -728,7 +728,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: neutron-ovn-repair-programs-d41e7da762d8
+                      name: neutron-ovn-repair-programs-99b9fa72b9cf
             - emptyDir: {}
               name: state
   schedule: 2-59/5 * * * *
@@ -953,7 +953,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-70451bfd9309
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-57a6a9c3dfb0
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -965,7 +965,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-70451bfd9309
+  name: neutron-register-57a6a9c3dfb0
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1115,13 +1115,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-register-programs-3016c4eee626
+                  name: neutron-register-programs-7edbd78d4c6a
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-6ac10f6c2b89
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-0bec465a9e10
 apiVersion: v1
 data:
   answers.py: |
-    """Tells whether a restart would help a program that serves: it gives no answer, although the database is there.
+    """Tells whether a restart would help a program that serves: it gives no response, although the database is reachable.
 
     While the database is away, its requests wait for it, and a restart would only lose them.
 
@@ -1157,7 +1157,7 @@ data:
 
     def main(port: str, path: str, database_host: str, database_port: str) -> None:
         if not answered(int(port), path) and greets(database_host, int(database_port)):
-            sys.exit("no answer, although the database is there")
+            sys.exit("no response, although the database is reachable")
 
 
     if __name__ == "__main__":
@@ -1299,7 +1299,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-api-programs-6ac10f6c2b89
+  name: neutron-api-programs-0bec465a9e10
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-8ec7f1f4020d
@@ -1722,7 +1722,7 @@ metadata:
   name: neutron-ovn-metadata-agent-ini-1eac7d869711
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-d41e7da762d8
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-99b9fa72b9cf
 apiVersion: v1
 data:
   northbound.py: |
@@ -1749,7 +1749,7 @@ data:
             if answer.get("error") or any("error" in result for result in answer["result"]):
                 sys.exit(f"{server} rejected the transaction: {answer}")
             return answer["result"][0]
-        sys.exit("no server of OVN's northbound database answers")
+        sys.exit("no replica of OVN's northbound database responds")
 
 
     def send(server: str, identity: str, operation: dict) -> dict:
@@ -1873,10 +1873,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-ovn-repair-programs-d41e7da762d8
+  name: neutron-ovn-repair-programs-99b9fa72b9cf
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-3016c4eee626
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-7edbd78d4c6a
 apiVersion: v1
 data:
   administrator.py: |
@@ -1914,12 +1914,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -2025,7 +2025,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -2065,7 +2065,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -2146,7 +2146,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-programs-3016c4eee626
+  name: neutron-register-programs-7edbd78d4c6a
   namespace: openstack
 ---
 # kubernetes:core/v1:Service neutron-chart/Service/openstack/neutron-api

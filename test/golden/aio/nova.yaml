@@ -799,7 +799,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-libvirt-programs-651e7f0ba299
+                  name: nova-libvirt-programs-8733235aa018
         - hostPath:
             path: /var/lib/libvirt/etc/secrets
             type: DirectoryOrCreate
@@ -4414,7 +4414,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-025cc28f64f3
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-336f633b5b8c
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4426,7 +4426,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-025cc28f64f3
+  name: nova-register-336f633b5b8c
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4576,7 +4576,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-register-programs-0cf2c419b779
+                  name: nova-register-programs-2de92ec7bfe1
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-e3b0c44298fc
 apiVersion: v1
@@ -5488,7 +5488,7 @@ metadata:
   name: nova-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-651e7f0ba299
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-8733235aa018
 apiVersion: v1
 data:
   libvirt-state.sh: |
@@ -5519,20 +5519,20 @@ data:
 
     refuse() {
       echo "$1" >&2
-      echo "  remedy: $2" >&2
+      echo "  fix: $2" >&2
       exit 1
     }
 
     check() {
       # A virtual machine may have the device, and processors that refuse.
       [ "$1" != kvm ] || { [ -c /dev/kvm ] && grep --quiet --word-regexp --extended-regexp 'vmx|svm' /proc/cpuinfo; } ||
-        refuse "the node has no use of /dev/kvm: its processors cannot virtualise, or may not" \
-          "switch on virtualisation in its firmware and load kvm_intel or kvm_amd; or take away the label that makes it a compute node; or set genestack:nova compute.virtType: qemu, for trials"
+        refuse "the node cannot use /dev/kvm: hardware virtualization is missing or disabled" \
+          "enable virtualization in its firmware and load kvm_intel or kvm_amd; or remove its compute node label; or, for a trial, set genestack:nova.compute.virtType: qemu"
       # The pod sees the node's processes, and where nodes share a machine those of the others, which have networks of their own.
       for comm in $(grep --files-with-matches --line-regexp --extended-regexp 'libvirtd|virtqemud' /proc/[0-9]*/comm 2>/dev/null); do
         [ "$(readlink "${comm%comm}ns/net")" = "$(readlink /proc/self/ns/net)" ] || continue
         name=$(cat "$comm")
-        refuse "the node runs $name, which would take the same servers for its own" \
+        refuse "the node runs $name, which would manage the same instances" \
           "stop and disable it: systemctl disable --now $name.service $name.socket"
       done
     }
@@ -5664,7 +5664,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-libvirt-programs-651e7f0ba299
+  name: nova-libvirt-programs-8733235aa018
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2
@@ -5698,7 +5698,7 @@ metadata:
   name: nova-mount-cbe540bb3ab2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-0cf2c419b779
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-2de92ec7bfe1
 apiVersion: v1
 data:
   administrator.py: |
@@ -5736,12 +5736,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -5847,7 +5847,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -5887,7 +5887,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -5968,7 +5968,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-programs-0cf2c419b779
+  name: nova-register-programs-2de92ec7bfe1
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scheduler-conf-5fd39041693f

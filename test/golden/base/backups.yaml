@@ -319,7 +319,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-8691259c37e7
+                      name: backup-direct-restore-programs-314dc930dae1
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -480,7 +480,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-0e23ecc190fa
+                      name: backup-drill-programs-4f636926e4de
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -660,7 +660,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-365f2aff2bbf
+                      name: backup-before-programs-4eb5abf486b2
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -668,7 +668,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-addb7da5a087
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-0c848ef4bf65
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -680,7 +680,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-addb7da5a087
+  name: backup-before-0c848ef4bf65
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -830,7 +830,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-365f2aff2bbf
+                  name: backup-before-programs-4eb5abf486b2
         - emptyDir: {}
           name: work
 ---
@@ -926,7 +926,7 @@ spec:
               - configMap:
                   name: backup-key-programs-56357d3494f0
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-365f2aff2bbf
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-4eb5abf486b2
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -950,7 +950,7 @@ data:
 
     # How files of `openssl enc` begin.
     OPENSSL_MAGIC = b"Salted__"
-    NO_GPG = "the image of the backup pods has no gpg\n  remedy: rebuild it with `genestack images push`, or add gpg to it"
+    NO_GPG = "the image of the backup pods has no gpg\n  fix: rebuild it with `genestack images push`, or add gpg to it"
 
 
     @functools.cache
@@ -961,7 +961,7 @@ data:
 
     def warnings() -> list[str]:
         """What weakens new backups. Refusing them would be worse: every update waits for one."""
-        short = "the encryption key has fewer than 32 characters\n  remedy: replace it, and keep the old one for older backups"
+        short = "the encryption key has fewer than 32 characters\n  fix: replace it, and keep the old one for older backups"
         return [
             *([short] if len(os.environb[b"BACKUP_KEY"]) < 32 else []),
             *([] if shutil.which("gpg") else [f"encrypting with OpenSSL, because {NO_GPG}"]),
@@ -1063,7 +1063,7 @@ data:
             prefixes = tuple(f"{service}-" for service in services)
             secrets = {name: data for name, data in secrets.items() if name.startswith(prefixes)}
         (work / "keys.json").write_text(json.dumps(secrets))
-        print(f"{point}: is what was written{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
+        print(f"{point}: verified{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
 
 
     def choose(asked: str) -> Choice:
@@ -1084,7 +1084,7 @@ data:
                 # The replay stops within the last part.
                 return point, log[: bisect.bisect_left(times, asked) + 1]
         known = ", ".join(point for point, manifest in manifests.items() if backup_manifest.is_own(manifest))
-        sys.exit(f"there is no restore point {asked}\n  remedy: choose one of {known or 'none: there are none'}")
+        sys.exit(f"backup {asked} does not exist\n  fix: choose one of {known or 'the backups, but there are none'}")
 
 
     def choose_latest(manifests: Manifests, logs: dict[str, list[str]]) -> Choice:
@@ -1093,12 +1093,12 @@ data:
             others = [point for point, manifest in manifests.items() if not backup_manifest.is_own(manifest)]
             if others:
                 return others[-1], []
-            sys.exit("there is no restore point yet\n  remedy: genestack backup")
+            sys.exit("there is no backup yet\n  fix: genestack backup")
         end, point = max((backup_log.time_of(log[-1]) if log else point, point) for point, log in logs.items())
         for name, manifest in manifests.items():
             # Falling back silently would lose more data than the user expects.
             if name > end and isinstance(manifest, Damaged):
-                sys.exit(f"{manifest}\n  remedy: restore {end}, the latest readable state, or take a new backup")
+                sys.exit(f"{manifest}\n  fix: restore {end}, the latest readable state, or take a new backup")
         return point, logs[point]
 
 
@@ -1116,18 +1116,18 @@ data:
         """Refuses data that this cloud cannot use."""
         cloud, today = configuration()["cloud"], configuration()["releases"]
         if manifest["cloud"] != cloud:
-            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, if this cloud is to be that one"
-            sys.exit(f"restore point {point} is of the cloud {manifest['cloud']}, and this is {cloud}\n  remedy: {remedy}")
+            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, to restore that cloud here"
+            sys.exit(f"backup {point} belongs to the cloud {manifest['cloud']}, not to {cloud}\n  fix: {remedy}")
         missing = [service for service in services if service not in manifest["databases"]]
         if missing:
-            sys.exit(f"restore point {point} has no database of {', '.join(missing)}\n  remedy: choose a newer one")
+            sys.exit(f"backup {point} has no database for {', '.join(missing)}\n  fix: choose a newer one")
         newer = [
             f"genestack:{service}.release to {then}"
             for service, then in manifest["releases"].items()
             if service in today and (not services or service in services) and then > today[service]
         ]
         if newer:
-            sys.exit(f"restore point {point} has tables of newer releases\n  remedy: set {', '.join(newer)}")
+            sys.exit(f"backup {point} has database schemas of newer releases\n  fix: set {', '.join(newer)}")
   backup_follow.py: |
     """Uploads the dumps and log parts that follow-databases.sh writes.
 
@@ -1300,7 +1300,7 @@ data:
             merged = merge(name, secrets[name], current)
             if merged != current:
                 keys.call(name, keys.patch_of(found, {key: base64.b64decode(value) for key, value in merged.items()}))
-            print(f"{name}: has the keys of the backup")
+            print(f"{name}: restored the keys from the backup")
 
 
     def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
@@ -1312,7 +1312,7 @@ data:
                 if error.code != 404:
                     raise
             time.sleep(1)
-        sys.exit(f"there is no Secret {name}")
+        sys.exit(f"Secret {name} does not exist")
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
@@ -1421,14 +1421,14 @@ data:
 
     class Damaged(Unreadable):
         def __init__(self, point: str, file: str) -> None:
-            super().__init__(f"restore point {point} is damaged: {file} is not what was written")
+            super().__init__(f"backup {point} is damaged: {file} failed verification")
             self.remedy = "choose another one"
 
 
     class OtherKey(Unreadable):
         def __init__(self, point: str) -> None:
-            super().__init__(f"restore point {point} was encrypted with another key")
-            self.remedy = f"put the key that it was made with into the Secret {configuration()['keySecret']}"
+            super().__init__(f"backup {point} was encrypted with another key")
+            self.remedy = f"put its original key in the Secret {configuration()['keySecret']}"
 
 
     def seal_of(manifest: dict) -> str:
@@ -1542,7 +1542,7 @@ data:
             if not remedy_for(error):
                 raise
             remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
-            print(f"Warning: cannot delete expired backups: {error}\n  remedy: {remedy}", file=sys.stderr)
+            print(f"Warning: cannot delete expired backups: {error}\n  fix: {remedy}", file=sys.stderr)
 
 
     def expired(keep_points: int, keep_days: int) -> list[str]:
@@ -1590,7 +1590,7 @@ data:
                     raise
                 if time.monotonic() >= deadline:
                     remedy = "check that it is running and that no NetworkPolicy or firewall blocks the connection"
-                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  remedy: {remedy}")
+                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  fix: {remedy}")
             time.sleep(1)
 
 
@@ -1635,7 +1635,7 @@ data:
         listing = work / "databases.tsv"
         databases = read_table(listing)
         if not databases:
-            print("there are no databases yet, and nothing to save")
+            print("there are no databases to back up yet")
             return None
         secrets = backup_keys.read_secrets()
         (work / "keys.json").write_text(json.dumps(secrets))
@@ -1817,7 +1817,7 @@ data:
     def remedy_for(error: Exception) -> str | None:
         """None unless the error comes from the store."""
         if getattr(error, "errno", None) == errno.ENOSPC:
-            return "set genestack:backup.target to a larger size; or keep fewer, with genestack:backup.keep"
+            return "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
         if "CERTIFICATE_VERIFY_FAILED" in str(error) and type(error).__module__.startswith("botocore."):
             return "add the store's CA certificate as ca.crt to the Secret of genestack:backup.target"
         is_file_error = isinstance(error, OSError) and not isinstance(error, urllib.error.URLError)
@@ -2132,7 +2132,7 @@ data:
             remedy = error.remedy if isinstance(error, backup_manifest.Unreadable) else backup_store.remedy_for(error)
             if not remedy:
                 raise
-            sys.exit(f"{error}\n  remedy: {remedy}")
+            sys.exit(f"{error}\n  fix: {remedy}")
 
 
     if __name__ == "__main__":
@@ -2186,7 +2186,7 @@ data:
       fi
       if ((SECONDS >= deadline)); then
         echo "Cannot connect to MariaDB at $address after $deadline s: $error" >&2
-        echo "  remedy: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
+        echo "  fix: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
         exit 1
       fi
       sleep 1
@@ -2200,10 +2200,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-365f2aff2bbf
+  name: backup-before-programs-4eb5abf486b2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-8691259c37e7
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-314dc930dae1
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -2255,7 +2255,7 @@ data:
 
     # How files of `openssl enc` begin.
     OPENSSL_MAGIC = b"Salted__"
-    NO_GPG = "the image of the backup pods has no gpg\n  remedy: rebuild it with `genestack images push`, or add gpg to it"
+    NO_GPG = "the image of the backup pods has no gpg\n  fix: rebuild it with `genestack images push`, or add gpg to it"
 
 
     @functools.cache
@@ -2266,7 +2266,7 @@ data:
 
     def warnings() -> list[str]:
         """What weakens new backups. Refusing them would be worse: every update waits for one."""
-        short = "the encryption key has fewer than 32 characters\n  remedy: replace it, and keep the old one for older backups"
+        short = "the encryption key has fewer than 32 characters\n  fix: replace it, and keep the old one for older backups"
         return [
             *([short] if len(os.environb[b"BACKUP_KEY"]) < 32 else []),
             *([] if shutil.which("gpg") else [f"encrypting with OpenSSL, because {NO_GPG}"]),
@@ -2368,7 +2368,7 @@ data:
             prefixes = tuple(f"{service}-" for service in services)
             secrets = {name: data for name, data in secrets.items() if name.startswith(prefixes)}
         (work / "keys.json").write_text(json.dumps(secrets))
-        print(f"{point}: is what was written{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
+        print(f"{point}: verified{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
 
 
     def choose(asked: str) -> Choice:
@@ -2389,7 +2389,7 @@ data:
                 # The replay stops within the last part.
                 return point, log[: bisect.bisect_left(times, asked) + 1]
         known = ", ".join(point for point, manifest in manifests.items() if backup_manifest.is_own(manifest))
-        sys.exit(f"there is no restore point {asked}\n  remedy: choose one of {known or 'none: there are none'}")
+        sys.exit(f"backup {asked} does not exist\n  fix: choose one of {known or 'the backups, but there are none'}")
 
 
     def choose_latest(manifests: Manifests, logs: dict[str, list[str]]) -> Choice:
@@ -2398,12 +2398,12 @@ data:
             others = [point for point, manifest in manifests.items() if not backup_manifest.is_own(manifest)]
             if others:
                 return others[-1], []
-            sys.exit("there is no restore point yet\n  remedy: genestack backup")
+            sys.exit("there is no backup yet\n  fix: genestack backup")
         end, point = max((backup_log.time_of(log[-1]) if log else point, point) for point, log in logs.items())
         for name, manifest in manifests.items():
             # Falling back silently would lose more data than the user expects.
             if name > end and isinstance(manifest, Damaged):
-                sys.exit(f"{manifest}\n  remedy: restore {end}, the latest readable state, or take a new backup")
+                sys.exit(f"{manifest}\n  fix: restore {end}, the latest readable state, or take a new backup")
         return point, logs[point]
 
 
@@ -2421,18 +2421,18 @@ data:
         """Refuses data that this cloud cannot use."""
         cloud, today = configuration()["cloud"], configuration()["releases"]
         if manifest["cloud"] != cloud:
-            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, if this cloud is to be that one"
-            sys.exit(f"restore point {point} is of the cloud {manifest['cloud']}, and this is {cloud}\n  remedy: {remedy}")
+            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, to restore that cloud here"
+            sys.exit(f"backup {point} belongs to the cloud {manifest['cloud']}, not to {cloud}\n  fix: {remedy}")
         missing = [service for service in services if service not in manifest["databases"]]
         if missing:
-            sys.exit(f"restore point {point} has no database of {', '.join(missing)}\n  remedy: choose a newer one")
+            sys.exit(f"backup {point} has no database for {', '.join(missing)}\n  fix: choose a newer one")
         newer = [
             f"genestack:{service}.release to {then}"
             for service, then in manifest["releases"].items()
             if service in today and (not services or service in services) and then > today[service]
         ]
         if newer:
-            sys.exit(f"restore point {point} has tables of newer releases\n  remedy: set {', '.join(newer)}")
+            sys.exit(f"backup {point} has database schemas of newer releases\n  fix: set {', '.join(newer)}")
   backup_follow.py: |
     """Uploads the dumps and log parts that follow-databases.sh writes.
 
@@ -2605,7 +2605,7 @@ data:
             merged = merge(name, secrets[name], current)
             if merged != current:
                 keys.call(name, keys.patch_of(found, {key: base64.b64decode(value) for key, value in merged.items()}))
-            print(f"{name}: has the keys of the backup")
+            print(f"{name}: restored the keys from the backup")
 
 
     def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
@@ -2617,7 +2617,7 @@ data:
                 if error.code != 404:
                     raise
             time.sleep(1)
-        sys.exit(f"there is no Secret {name}")
+        sys.exit(f"Secret {name} does not exist")
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
@@ -2726,14 +2726,14 @@ data:
 
     class Damaged(Unreadable):
         def __init__(self, point: str, file: str) -> None:
-            super().__init__(f"restore point {point} is damaged: {file} is not what was written")
+            super().__init__(f"backup {point} is damaged: {file} failed verification")
             self.remedy = "choose another one"
 
 
     class OtherKey(Unreadable):
         def __init__(self, point: str) -> None:
-            super().__init__(f"restore point {point} was encrypted with another key")
-            self.remedy = f"put the key that it was made with into the Secret {configuration()['keySecret']}"
+            super().__init__(f"backup {point} was encrypted with another key")
+            self.remedy = f"put its original key in the Secret {configuration()['keySecret']}"
 
 
     def seal_of(manifest: dict) -> str:
@@ -2847,7 +2847,7 @@ data:
             if not remedy_for(error):
                 raise
             remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
-            print(f"Warning: cannot delete expired backups: {error}\n  remedy: {remedy}", file=sys.stderr)
+            print(f"Warning: cannot delete expired backups: {error}\n  fix: {remedy}", file=sys.stderr)
 
 
     def expired(keep_points: int, keep_days: int) -> list[str]:
@@ -2895,7 +2895,7 @@ data:
                     raise
                 if time.monotonic() >= deadline:
                     remedy = "check that it is running and that no NetworkPolicy or firewall blocks the connection"
-                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  remedy: {remedy}")
+                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  fix: {remedy}")
             time.sleep(1)
 
 
@@ -2940,7 +2940,7 @@ data:
         listing = work / "databases.tsv"
         databases = read_table(listing)
         if not databases:
-            print("there are no databases yet, and nothing to save")
+            print("there are no databases to back up yet")
             return None
         secrets = backup_keys.read_secrets()
         (work / "keys.json").write_text(json.dumps(secrets))
@@ -3122,7 +3122,7 @@ data:
     def remedy_for(error: Exception) -> str | None:
         """None unless the error comes from the store."""
         if getattr(error, "errno", None) == errno.ENOSPC:
-            return "set genestack:backup.target to a larger size; or keep fewer, with genestack:backup.keep"
+            return "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
         if "CERTIFICATE_VERIFY_FAILED" in str(error) and type(error).__module__.startswith("botocore."):
             return "add the store's CA certificate as ca.crt to the Secret of genestack:backup.target"
         is_file_error = isinstance(error, OSError) and not isinstance(error, urllib.error.URLError)
@@ -3560,7 +3560,7 @@ data:
             remedy = error.remedy if isinstance(error, backup_manifest.Unreadable) else backup_store.remedy_for(error)
             if not remedy:
                 raise
-            sys.exit(f"{error}\n  remedy: {remedy}")
+            sys.exit(f"{error}\n  fix: {remedy}")
 
 
     if __name__ == "__main__":
@@ -3637,7 +3637,7 @@ data:
       fi
       if ((SECONDS >= deadline)); then
         echo "Cannot connect to MariaDB at $address after $deadline s: $error" >&2
-        echo "  remedy: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
+        echo "  fix: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
         exit 1
       fi
       sleep 1
@@ -3651,10 +3651,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-8691259c37e7
+  name: backup-direct-restore-programs-314dc930dae1
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-0e23ecc190fa
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-4f636926e4de
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3706,7 +3706,7 @@ data:
 
     # How files of `openssl enc` begin.
     OPENSSL_MAGIC = b"Salted__"
-    NO_GPG = "the image of the backup pods has no gpg\n  remedy: rebuild it with `genestack images push`, or add gpg to it"
+    NO_GPG = "the image of the backup pods has no gpg\n  fix: rebuild it with `genestack images push`, or add gpg to it"
 
 
     @functools.cache
@@ -3717,7 +3717,7 @@ data:
 
     def warnings() -> list[str]:
         """What weakens new backups. Refusing them would be worse: every update waits for one."""
-        short = "the encryption key has fewer than 32 characters\n  remedy: replace it, and keep the old one for older backups"
+        short = "the encryption key has fewer than 32 characters\n  fix: replace it, and keep the old one for older backups"
         return [
             *([short] if len(os.environb[b"BACKUP_KEY"]) < 32 else []),
             *([] if shutil.which("gpg") else [f"encrypting with OpenSSL, because {NO_GPG}"]),
@@ -3819,7 +3819,7 @@ data:
             prefixes = tuple(f"{service}-" for service in services)
             secrets = {name: data for name, data in secrets.items() if name.startswith(prefixes)}
         (work / "keys.json").write_text(json.dumps(secrets))
-        print(f"{point}: is what was written{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
+        print(f"{point}: verified{f', with its log until {min(asked, backup_log.time_of(log[-1]))}' if log else ''}")
 
 
     def choose(asked: str) -> Choice:
@@ -3840,7 +3840,7 @@ data:
                 # The replay stops within the last part.
                 return point, log[: bisect.bisect_left(times, asked) + 1]
         known = ", ".join(point for point, manifest in manifests.items() if backup_manifest.is_own(manifest))
-        sys.exit(f"there is no restore point {asked}\n  remedy: choose one of {known or 'none: there are none'}")
+        sys.exit(f"backup {asked} does not exist\n  fix: choose one of {known or 'the backups, but there are none'}")
 
 
     def choose_latest(manifests: Manifests, logs: dict[str, list[str]]) -> Choice:
@@ -3849,12 +3849,12 @@ data:
             others = [point for point, manifest in manifests.items() if not backup_manifest.is_own(manifest)]
             if others:
                 return others[-1], []
-            sys.exit("there is no restore point yet\n  remedy: genestack backup")
+            sys.exit("there is no backup yet\n  fix: genestack backup")
         end, point = max((backup_log.time_of(log[-1]) if log else point, point) for point, log in logs.items())
         for name, manifest in manifests.items():
             # Falling back silently would lose more data than the user expects.
             if name > end and isinstance(manifest, Damaged):
-                sys.exit(f"{manifest}\n  remedy: restore {end}, the latest readable state, or take a new backup")
+                sys.exit(f"{manifest}\n  fix: restore {end}, the latest readable state, or take a new backup")
         return point, logs[point]
 
 
@@ -3872,18 +3872,18 @@ data:
         """Refuses data that this cloud cannot use."""
         cloud, today = configuration()["cloud"], configuration()["releases"]
         if manifest["cloud"] != cloud:
-            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, if this cloud is to be that one"
-            sys.exit(f"restore point {point} is of the cloud {manifest['cloud']}, and this is {cloud}\n  remedy: {remedy}")
+            remedy = f"choose another one; or set genestack:domain to {manifest['cloud']}, to restore that cloud here"
+            sys.exit(f"backup {point} belongs to the cloud {manifest['cloud']}, not to {cloud}\n  fix: {remedy}")
         missing = [service for service in services if service not in manifest["databases"]]
         if missing:
-            sys.exit(f"restore point {point} has no database of {', '.join(missing)}\n  remedy: choose a newer one")
+            sys.exit(f"backup {point} has no database for {', '.join(missing)}\n  fix: choose a newer one")
         newer = [
             f"genestack:{service}.release to {then}"
             for service, then in manifest["releases"].items()
             if service in today and (not services or service in services) and then > today[service]
         ]
         if newer:
-            sys.exit(f"restore point {point} has tables of newer releases\n  remedy: set {', '.join(newer)}")
+            sys.exit(f"backup {point} has database schemas of newer releases\n  fix: set {', '.join(newer)}")
   backup_follow.py: |
     """Uploads the dumps and log parts that follow-databases.sh writes.
 
@@ -4056,7 +4056,7 @@ data:
             merged = merge(name, secrets[name], current)
             if merged != current:
                 keys.call(name, keys.patch_of(found, {key: base64.b64decode(value) for key, value in merged.items()}))
-            print(f"{name}: has the keys of the backup")
+            print(f"{name}: restored the keys from the backup")
 
 
     def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
@@ -4068,7 +4068,7 @@ data:
                 if error.code != 404:
                     raise
             time.sleep(1)
-        sys.exit(f"there is no Secret {name}")
+        sys.exit(f"Secret {name} does not exist")
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
@@ -4177,14 +4177,14 @@ data:
 
     class Damaged(Unreadable):
         def __init__(self, point: str, file: str) -> None:
-            super().__init__(f"restore point {point} is damaged: {file} is not what was written")
+            super().__init__(f"backup {point} is damaged: {file} failed verification")
             self.remedy = "choose another one"
 
 
     class OtherKey(Unreadable):
         def __init__(self, point: str) -> None:
-            super().__init__(f"restore point {point} was encrypted with another key")
-            self.remedy = f"put the key that it was made with into the Secret {configuration()['keySecret']}"
+            super().__init__(f"backup {point} was encrypted with another key")
+            self.remedy = f"put its original key in the Secret {configuration()['keySecret']}"
 
 
     def seal_of(manifest: dict) -> str:
@@ -4298,7 +4298,7 @@ data:
             if not remedy_for(error):
                 raise
             remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
-            print(f"Warning: cannot delete expired backups: {error}\n  remedy: {remedy}", file=sys.stderr)
+            print(f"Warning: cannot delete expired backups: {error}\n  fix: {remedy}", file=sys.stderr)
 
 
     def expired(keep_points: int, keep_days: int) -> list[str]:
@@ -4346,7 +4346,7 @@ data:
                     raise
                 if time.monotonic() >= deadline:
                     remedy = "check that it is running and that no NetworkPolicy or firewall blocks the connection"
-                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  remedy: {remedy}")
+                    sys.exit(f"Cannot connect to {peer} after {seconds} s: {error}\n  fix: {remedy}")
             time.sleep(1)
 
 
@@ -4391,7 +4391,7 @@ data:
         listing = work / "databases.tsv"
         databases = read_table(listing)
         if not databases:
-            print("there are no databases yet, and nothing to save")
+            print("there are no databases to back up yet")
             return None
         secrets = backup_keys.read_secrets()
         (work / "keys.json").write_text(json.dumps(secrets))
@@ -4573,7 +4573,7 @@ data:
     def remedy_for(error: Exception) -> str | None:
         """None unless the error comes from the store."""
         if getattr(error, "errno", None) == errno.ENOSPC:
-            return "set genestack:backup.target to a larger size; or keep fewer, with genestack:backup.keep"
+            return "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
         if "CERTIFICATE_VERIFY_FAILED" in str(error) and type(error).__module__.startswith("botocore."):
             return "add the store's CA certificate as ca.crt to the Secret of genestack:backup.target"
         is_file_error = isinstance(error, OSError) and not isinstance(error, urllib.error.URLError)
@@ -4974,7 +4974,7 @@ data:
             remedy = error.remedy if isinstance(error, backup_manifest.Unreadable) else backup_store.remedy_for(error)
             if not remedy:
                 raise
-            sys.exit(f"{error}\n  remedy: {remedy}")
+            sys.exit(f"{error}\n  fix: {remedy}")
 
 
     if __name__ == "__main__":
@@ -5082,7 +5082,7 @@ data:
       fi
       if ((SECONDS >= deadline)); then
         echo "Cannot connect to MariaDB at $address after $deadline s: $error" >&2
-        echo "  remedy: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
+        echo "  fix: check that the database pods are ready and that no NetworkPolicy blocks the connection" >&2
         exit 1
       fi
       sleep 1
@@ -5096,7 +5096,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-0e23ecc190fa
+  name: backup-drill-programs-4f636926e4de
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa

@@ -243,7 +243,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-programs-15e27bf91ade
+                  name: glance-api-programs-7900212222dd
 ---
 # kubernetes:autoscaling/v2:HorizontalPodAutoscaler glance-chart/HorizontalPodAutoscaler/openstack/glance-api
 apiVersion: autoscaling/v2
@@ -1138,7 +1138,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-6ce2d3fba990
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-a965ceacca27
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1150,7 +1150,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-6ce2d3fba990
+  name: glance-register-a965ceacca27
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1300,7 +1300,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-register-programs-8b368029b1f0
+                  name: glance-register-programs-b0e0a91f586c
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-conf-7385c378a054
 apiVersion: v1
@@ -1405,11 +1405,11 @@ metadata:
   name: glance-api-conf-7385c378a054
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-15e27bf91ade
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-7900212222dd
 apiVersion: v1
 data:
   answers.py: |
-    """Tells whether a restart would help a program that serves: it gives no answer, although the database is there.
+    """Tells whether a restart would help a program that serves: it gives no response, although the database is reachable.
 
     While the database is away, its requests wait for it, and a restart would only lose them.
 
@@ -1445,7 +1445,7 @@ data:
 
     def main(port: str, path: str, database_host: str, database_port: str) -> None:
         if not answered(int(port), path) and greets(database_host, int(database_port)):
-            sys.exit("no answer, although the database is there")
+            sys.exit("no response, although the database is reachable")
 
 
     if __name__ == "__main__":
@@ -1519,7 +1519,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-api-programs-15e27bf91ade
+  name: glance-api-programs-7900212222dd
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-db-sh-c823e362af28
@@ -1653,7 +1653,7 @@ metadata:
   name: glance-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-8b368029b1f0
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-b0e0a91f586c
 apiVersion: v1
 data:
   administrator.py: |
@@ -1691,12 +1691,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -1802,7 +1802,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -1842,7 +1842,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1923,7 +1923,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-programs-8b368029b1f0
+  name: glance-register-programs-b0e0a91f586c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-seed-py-cd792aef1707

@@ -1499,7 +1499,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-3e7a66442382
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-5ca4b7d310d1
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1511,7 +1511,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-register-3e7a66442382
+  name: heat-register-5ca4b7d310d1
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1672,7 +1672,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-register-programs-0982d911aea6
+                  name: heat-register-programs-4c72e10fa578
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-4d22c3f427f8
 apiVersion: v1
@@ -2481,7 +2481,7 @@ metadata:
   name: heat-policy-yaml-39d75b590d1b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-register-programs-0982d911aea6
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-register-programs-4c72e10fa578
 apiVersion: v1
 data:
   administrator.py: |
@@ -2519,12 +2519,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -2630,7 +2630,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -2670,7 +2670,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -2770,7 +2770,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-register-programs-0982d911aea6
+  name: heat-register-programs-4c72e10fa578
   namespace: openstack
 ---
 # kubernetes:core/v1:Service heat-chart/Service/openstack/heat-api

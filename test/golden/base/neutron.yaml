@@ -435,7 +435,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-api-programs-6ac10f6c2b89
+                  name: neutron-api-programs-0bec465a9e10
         - emptyDir: {}
           name: state
 ---
@@ -730,7 +730,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: neutron-ovn-repair-programs-d41e7da762d8
+                      name: neutron-ovn-repair-programs-99b9fa72b9cf
             - emptyDir: {}
               name: state
   schedule: 2-59/5 * * * *
@@ -955,7 +955,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-9270bf48d67a
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-30b634380d39
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -967,7 +967,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-9270bf48d67a
+  name: neutron-register-30b634380d39
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1117,13 +1117,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-register-programs-796135405d43
+                  name: neutron-register-programs-d687bcc0bc54
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-6ac10f6c2b89
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-0bec465a9e10
 apiVersion: v1
 data:
   answers.py: |
-    """Tells whether a restart would help a program that serves: it gives no answer, although the database is there.
+    """Tells whether a restart would help a program that serves: it gives no response, although the database is reachable.
 
     While the database is away, its requests wait for it, and a restart would only lose them.
 
@@ -1159,7 +1159,7 @@ data:
 
     def main(port: str, path: str, database_host: str, database_port: str) -> None:
         if not answered(int(port), path) and greets(database_host, int(database_port)):
-            sys.exit("no answer, although the database is there")
+            sys.exit("no response, although the database is reachable")
 
 
     if __name__ == "__main__":
@@ -1301,7 +1301,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-api-programs-6ac10f6c2b89
+  name: neutron-api-programs-0bec465a9e10
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-6595e2cee422
@@ -1724,7 +1724,7 @@ metadata:
   name: neutron-ovn-metadata-agent-ini-1eac7d869711
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-d41e7da762d8
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-99b9fa72b9cf
 apiVersion: v1
 data:
   northbound.py: |
@@ -1751,7 +1751,7 @@ data:
             if answer.get("error") or any("error" in result for result in answer["result"]):
                 sys.exit(f"{server} rejected the transaction: {answer}")
             return answer["result"][0]
-        sys.exit("no server of OVN's northbound database answers")
+        sys.exit("no replica of OVN's northbound database responds")
 
 
     def send(server: str, identity: str, operation: dict) -> dict:
@@ -1875,10 +1875,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-ovn-repair-programs-d41e7da762d8
+  name: neutron-ovn-repair-programs-99b9fa72b9cf
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-796135405d43
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-d687bcc0bc54
 apiVersion: v1
 data:
   administrator.py: |
@@ -1916,12 +1916,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -2027,7 +2027,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -2067,7 +2067,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -2148,7 +2148,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-programs-796135405d43
+  name: neutron-register-programs-d687bcc0bc54
   namespace: openstack
 ---
 # kubernetes:core/v1:Service neutron-chart/Service/openstack/neutron-api

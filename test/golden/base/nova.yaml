@@ -539,7 +539,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-fa168adcf8b5
+                  name: nova-compute-programs-51f4d3c3d86a
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -556,7 +556,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-server-files-py-5f0dedd96fbe
+                  name: nova-server-files-py-afed2dc32f72
         - hostPath:
             path: /var/lib/nova/instances
             type: DirectoryOrCreate
@@ -873,7 +873,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-libvirt-programs-feae563cac23
+                  name: nova-libvirt-programs-ab39f3f3a8de
         - hostPath:
             path: /var/lib/libvirt/etc/secrets
             type: DirectoryOrCreate
@@ -4240,7 +4240,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-node-certificates-7565cdafbedc
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-node-certificates-7ffb9f455e1f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4252,7 +4252,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-node-certificates-7565cdafbedc
+  name: nova-node-certificates-7ffb9f455e1f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4342,7 +4342,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-node-certificates-programs-ddb8feaa4a31
+                  name: nova-node-certificates-programs-67b3144778a3
         - emptyDir: {}
           name: state
 ---
@@ -4596,7 +4596,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-22c222f5fc9e
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-8555b69bc4bf
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4608,7 +4608,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-22c222f5fc9e
+  name: nova-register-8555b69bc4bf
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4758,7 +4758,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-register-programs-4cf5527ff2ad
+                  name: nova-register-programs-8a4dd0325c9d
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-e3b0c44298fc
 apiVersion: v1
@@ -5019,7 +5019,7 @@ metadata:
   name: nova-compute-conf-27c1cfe6afb2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-fa168adcf8b5
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-51f4d3c3d86a
 apiVersion: v1
 data:
   connected.py: |
@@ -5216,7 +5216,7 @@ data:
             path = pathlib.Path(os.path.realpath(urllib.parse.unquote(self.path)))
             try:
                 if pathlib.Path(os.path.realpath(FOLDER)) not in path.parents:
-                    raise PermissionError(errno.EPERM, "not in the folder of servers")
+                    raise PermissionError(errno.EPERM, "not in the instances directory")
                 action(path)
             except OSError as error:
                 self.answer(500, error.strerror or str(error))
@@ -5306,7 +5306,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-fa168adcf8b5
+  name: nova-compute-programs-51f4d3c3d86a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-93d5c00c3d13
@@ -5849,7 +5849,7 @@ metadata:
   name: nova-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-feae563cac23
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-ab39f3f3a8de
 apiVersion: v1
 data:
   libvirt-state.sh: |
@@ -5880,20 +5880,20 @@ data:
 
     refuse() {
       echo "$1" >&2
-      echo "  remedy: $2" >&2
+      echo "  fix: $2" >&2
       exit 1
     }
 
     check() {
       # A virtual machine may have the device, and processors that refuse.
       [ "$1" != kvm ] || { [ -c /dev/kvm ] && grep --quiet --word-regexp --extended-regexp 'vmx|svm' /proc/cpuinfo; } ||
-        refuse "the node has no use of /dev/kvm: its processors cannot virtualise, or may not" \
-          "switch on virtualisation in its firmware and load kvm_intel or kvm_amd; or take away the label that makes it a compute node; or set genestack:nova compute.virtType: qemu, for trials"
+        refuse "the node cannot use /dev/kvm: hardware virtualization is missing or disabled" \
+          "enable virtualization in its firmware and load kvm_intel or kvm_amd; or remove its compute node label; or, for a trial, set genestack:nova.compute.virtType: qemu"
       # The pod sees the node's processes, and where nodes share a machine those of the others, which have networks of their own.
       for comm in $(grep --files-with-matches --line-regexp --extended-regexp 'libvirtd|virtqemud' /proc/[0-9]*/comm 2>/dev/null); do
         [ "$(readlink "${comm%comm}ns/net")" = "$(readlink /proc/self/ns/net)" ] || continue
         name=$(cat "$comm")
-        refuse "the node runs $name, which would take the same servers for its own" \
+        refuse "the node runs $name, which would manage the same instances" \
           "stop and disable it: systemctl disable --now $name.service $name.socket"
       done
     }
@@ -6037,7 +6037,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-libvirt-programs-feae563cac23
+  name: nova-libvirt-programs-ab39f3f3a8de
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2
@@ -6071,7 +6071,7 @@ metadata:
   name: nova-mount-cbe540bb3ab2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-node-certificates-programs-ddb8feaa4a31
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-node-certificates-programs-67b3144778a3
 apiVersion: v1
 data:
   certificates.py: |
@@ -6138,7 +6138,7 @@ data:
             data |= make(name, pods)
         if missing:
             keys.call(secret, keys.patch_of(found, data))
-        print(f"{secret}: made {', '.join(missing) or 'nothing, all is there'}")
+        print(f"{secret}: created {', '.join(missing) or 'nothing, all exist'}")
 
 
     if __name__ == "__main__":
@@ -6307,10 +6307,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-node-certificates-programs-ddb8feaa4a31
+  name: nova-node-certificates-programs-67b3144778a3
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-4cf5527ff2ad
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-8a4dd0325c9d
 apiVersion: v1
 data:
   administrator.py: |
@@ -6348,12 +6348,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -6459,7 +6459,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -6499,7 +6499,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -6580,7 +6580,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-programs-4cf5527ff2ad
+  name: nova-register-programs-8a4dd0325c9d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scheduler-conf-84fc0f6a9913
@@ -6621,7 +6621,7 @@ metadata:
   name: nova-scp-a14437cee013
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-server-files-py-5f0dedd96fbe
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-server-files-py-afed2dc32f72
 apiVersion: v1
 data:
   server_files.py: |
@@ -6709,7 +6709,7 @@ data:
             path = pathlib.Path(os.path.realpath(urllib.parse.unquote(self.path)))
             try:
                 if pathlib.Path(os.path.realpath(FOLDER)) not in path.parents:
-                    raise PermissionError(errno.EPERM, "not in the folder of servers")
+                    raise PermissionError(errno.EPERM, "not in the instances directory")
                 action(path)
             except OSError as error:
                 self.answer(500, error.strerror or str(error))
@@ -6799,7 +6799,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-server-files-py-5f0dedd96fbe
+  name: nova-server-files-py-afed2dc32f72
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-service-clean-programs-9cba104e0bce

@@ -1,6 +1,6 @@
 # kubernetes:scheduling.k8s.io/v1:PriorityClass openstack-infrastructure
 apiVersion: scheduling.k8s.io/v1
-description: What the services of OpenStack stand on.
+description: Infrastructure of the OpenStack services.
 kind: PriorityClass
 metadata:
   name: openstack-infrastructure

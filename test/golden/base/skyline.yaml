@@ -741,7 +741,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-8b24dfb3c872
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-1c1073f1a690
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -753,7 +753,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-register-8b24dfb3c872
+  name: skyline-register-1c1073f1a690
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -903,7 +903,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-register-programs-99b2a2751c0a
+                  name: skyline-register-programs-537bd50ce156
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-729370d285b4
 apiVersion: v1
@@ -1312,7 +1312,7 @@ metadata:
   name: skyline-py-d8cd95b709be
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-99b2a2751c0a
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-537bd50ce156
 apiVersion: v1
 data:
   administrator.py: |
@@ -1350,12 +1350,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -1461,7 +1461,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -1501,7 +1501,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1571,7 +1571,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-register-programs-99b2a2751c0a
+  name: skyline-register-programs-537bd50ce156
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-yaml-698fb678fa63

@@ -687,7 +687,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-pool-9d22ce6f6638
+# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-pool-36f6c42b76b2
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -699,7 +699,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-pool-9d22ce6f6638
+  name: blazar-pool-36f6c42b76b2
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -951,11 +951,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-pool-programs-a5694383f44b
+                  name: blazar-pool-programs-906465e31596
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-register-eb9068d9455e
+# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-register-759c22e43365
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -967,7 +967,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-register-eb9068d9455e
+  name: blazar-register-759c22e43365
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1117,7 +1117,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-register-programs-c58d39861bf3
+                  name: blazar-register-programs-01a883f1fc03
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-60a9035a702e
 apiVersion: v1
@@ -1571,7 +1571,7 @@ metadata:
   name: blazar-manager-programs-45ebf74451c5
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-pool-programs-a5694383f44b
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-pool-programs-906465e31596
 apiVersion: v1
 data:
   own_user.py: |
@@ -1627,7 +1627,7 @@ data:
         compute = own_user.api(configuration, region, "compute")
         aggregates = compute.get("/os-aggregates").json()["aggregates"]
         if any(aggregate["name"] == NAME for aggregate in aggregates):
-            print(f"there is aggregate {NAME} already", flush=True)
+            print(f"aggregate {NAME} already exists", flush=True)
             return
         compute.post("/os-aggregates", json={"aggregate": {"name": NAME}})
         print(f"created aggregate {NAME}", flush=True)
@@ -1644,10 +1644,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-pool-programs-a5694383f44b
+  name: blazar-pool-programs-906465e31596
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-register-programs-c58d39861bf3
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-register-programs-01a883f1fc03
 apiVersion: v1
 data:
   administrator.py: |
@@ -1685,12 +1685,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -1796,7 +1796,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -1836,7 +1836,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1917,7 +1917,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-register-programs-c58d39861bf3
+  name: blazar-register-programs-01a883f1fc03
   namespace: openstack
 ---
 # kubernetes:core/v1:Service blazar-chart/Service/openstack/blazar-api

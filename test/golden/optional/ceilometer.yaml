@@ -156,7 +156,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-central-programs-2e9fde739d29
+                  name: ceilometer-central-programs-d7b091ad7c8d
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -346,7 +346,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-central-programs-2e9fde739d29
+                  name: ceilometer-central-programs-d7b091ad7c8d
         - emptyDir: {}
           name: state
 ---
@@ -580,7 +580,7 @@ spec:
     kind: Deployment
     name: ceilometer-notification
 ---
-# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-register-3cec23fd79e7
+# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-register-622fe1886e27
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -592,7 +592,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-register-3cec23fd79e7
+  name: ceilometer-register-622fe1886e27
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -742,9 +742,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-register-programs-a99fb7519ff8
+                  name: ceilometer-register-programs-5f767d8c73b2
 ---
-# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-resources-3a9599d33399
+# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-resources-75e6a1d67ec8
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -756,7 +756,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-resources-3a9599d33399
+  name: ceilometer-resources-75e6a1d67ec8
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1008,11 +1008,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-resources-py-a3cf363eb00c
+                  name: ceilometer-resources-py-70bfc3dddbde
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-central-programs-2e9fde739d29
+# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-central-programs-d7b091ad7c8d
 apiVersion: v1
 data:
   ceilometer_polling.py: |
@@ -1040,7 +1040,7 @@ data:
         def setup_polling_tasks(self: AgentManager) -> dict:
             if not self.extensions:
                 # It would go on without them. This process is made anew, and tries again.
-                sys.exit("nothing could be loaded that measures")
+                sys.exit("no pollster could be loaded")
             tasks = find_tasks(self)
             if not tasks:
                 file.touch()
@@ -1102,7 +1102,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-central-programs-2e9fde739d29
+  name: ceilometer-central-programs-d7b091ad7c8d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-conf-227c4d1ff17f
@@ -1484,7 +1484,7 @@ metadata:
   name: ceilometer-polling-yaml-592d3de2a2ec
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-register-programs-a99fb7519ff8
+# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-register-programs-5f767d8c73b2
 apiVersion: v1
 data:
   administrator.py: |
@@ -1522,12 +1522,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -1633,7 +1633,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -1673,7 +1673,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1743,10 +1743,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-register-programs-a99fb7519ff8
+  name: ceilometer-register-programs-5f767d8c73b2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-resources-py-a3cf363eb00c
+# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-resources-py-70bfc3dddbde
 apiVersion: v1
 data:
   ceilometer_resources.py: |
@@ -1769,7 +1769,7 @@ data:
         try:
             gnocchi_client.get_gnocchiclient(conf).archive_policy.create(wanted)
         except exceptions.ArchivePolicyAlreadyExists:
-            print(f"there is archive policy {wanted['name']} already", flush=True)
+            print(f"archive policy {wanted['name']} already exists", flush=True)
 
 
     if __name__ == "__main__":
@@ -1783,7 +1783,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-resources-py-a3cf363eb00c
+  name: ceilometer-resources-py-70bfc3dddbde
   namespace: openstack
 ---
 # kubernetes:core/v1:ServiceAccount ceilometer-chart/ServiceAccount/openstack/ceilometer

@@ -724,7 +724,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-register-86aada22c77d
+# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-register-bdb82e538bf2
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -736,7 +736,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-register-86aada22c77d
+  name: cloudkitty-register-bdb82e538bf2
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -886,7 +886,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-register-programs-3b6dac1eb88e
+                  name: cloudkitty-register-programs-c32cf8f9cd13
 ---
 # kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-storage-init-801f9c278cb1
 apiVersion: batch/v1
@@ -1685,7 +1685,7 @@ metadata:
   name: cloudkitty-processor-programs-e390262f83a3
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-register-programs-3b6dac1eb88e
+# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-register-programs-c32cf8f9cd13
 apiVersion: v1
 data:
   administrator.py: |
@@ -1723,12 +1723,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -1834,7 +1834,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -1874,7 +1874,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1955,7 +1955,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-register-programs-3b6dac1eb88e
+  name: cloudkitty-register-programs-c32cf8f9cd13
   namespace: openstack
 ---
 # kubernetes:core/v1:Service cloudkitty-chart/Service/openstack/cloudkitty-api

@@ -1441,7 +1441,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-register-94739f769a81
+# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-register-b15170788a14
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1453,7 +1453,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-register-94739f769a81
+  name: designate-register-b15170788a14
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1603,7 +1603,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-register-programs-e1fbf5349933
+                  name: designate-register-programs-885f71ef4c18
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-4d22c3f427f8
 apiVersion: v1
@@ -2338,7 +2338,7 @@ metadata:
   name: designate-producer-programs-b0d7df6cf21d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-register-programs-e1fbf5349933
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-register-programs-885f71ef4c18
 apiVersion: v1
 data:
   administrator.py: |
@@ -2376,12 +2376,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -2487,7 +2487,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -2527,7 +2527,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -2608,7 +2608,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-register-programs-e1fbf5349933
+  name: designate-register-programs-885f71ef4c18
   namespace: openstack
 ---
 # kubernetes:core/v1:Service designate-chart/Service/openstack/designate-api

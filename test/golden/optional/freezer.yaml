@@ -278,7 +278,7 @@ spec:
     kind: Deployment
     name: freezer-api
 ---
-# kubernetes:batch/v1:Job freezer-chart/Job/openstack/freezer-db-sync-ab1ef3bb8e0d
+# kubernetes:batch/v1:Job freezer-chart/Job/openstack/freezer-db-sync-30070823187a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -290,7 +290,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-db-sync-ab1ef3bb8e0d
+  name: freezer-db-sync-30070823187a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -465,11 +465,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-database-py-b3423b4cb562
+                  name: freezer-database-py-24e283c27e46
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job freezer-chart/Job/openstack/freezer-register-46e651bc1107
+# kubernetes:batch/v1:Job freezer-chart/Job/openstack/freezer-register-a04340e86357
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -481,7 +481,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-register-46e651bc1107
+  name: freezer-register-a04340e86357
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -631,7 +631,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-register-programs-db26b48e2293
+                  name: freezer-register-programs-4d3ffad51d5c
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-conf-722613035d14
 apiVersion: v1
@@ -835,7 +835,7 @@ metadata:
   name: freezer-api-programs-4d22c3f427f8
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-database-py-b3423b4cb562
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-database-py-24e283c27e46
 apiVersion: v1
 data:
   freezer_database.py: |
@@ -851,7 +851,7 @@ data:
         config.setup_logging()
         storage = cfg.CONF.storage
         manager.get_db_driver(storage.driver, backend=storage.backend).db_sync()
-        print("tables are up to date", flush=True)
+        print("the database schema is up to date", flush=True)
 
 
     if __name__ == "__main__":
@@ -865,7 +865,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-database-py-b3423b4cb562
+  name: freezer-database-py-24e283c27e46
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-job-config
@@ -918,7 +918,7 @@ metadata:
   name: freezer-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-register-programs-db26b48e2293
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-register-programs-4d3ffad51d5c
 apiVersion: v1
 data:
   administrator.py: |
@@ -956,12 +956,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -1067,7 +1067,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -1107,7 +1107,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1188,7 +1188,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-register-programs-db26b48e2293
+  name: freezer-register-programs-4d3ffad51d5c
   namespace: openstack
 ---
 # kubernetes:core/v1:Service freezer-chart/Service/openstack/freezer-api

@@ -688,7 +688,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-register-e2c8343a703e
+# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-register-bc32b6a1039a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -700,7 +700,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-register-e2c8343a703e
+  name: gnocchi-register-bc32b6a1039a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -850,7 +850,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-register-programs-4e3cea087e75
+                  name: gnocchi-register-programs-e7d2f6bf2335
 ---
 # kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-store-upgrade-5e3a7ab41030
 apiVersion: batch/v1
@@ -1389,7 +1389,7 @@ metadata:
   name: gnocchi-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-register-programs-4e3cea087e75
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-register-programs-e7d2f6bf2335
 apiVersion: v1
 data:
   administrator.py: |
@@ -1427,12 +1427,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -1538,7 +1538,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -1578,7 +1578,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1659,7 +1659,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-register-programs-4e3cea087e75
+  name: gnocchi-register-programs-e7d2f6bf2335
   namespace: openstack
 ---
 # kubernetes:core/v1:PersistentVolumeClaim gnocchi-chart/PersistentVolumeClaim/openstack/gnocchi-measures

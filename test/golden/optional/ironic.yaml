@@ -1158,7 +1158,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-register-dfaf729a9178
+# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-register-d256085f66b0
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1170,7 +1170,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-register-dfaf729a9178
+  name: ironic-register-d256085f66b0
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1320,7 +1320,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-register-programs-9e52e6b498c8
+                  name: ironic-register-programs-9cb870c7ec4b
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-1a21435be0e4
 apiVersion: v1
@@ -1860,7 +1860,7 @@ metadata:
   name: ironic-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-register-programs-9e52e6b498c8
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-register-programs-9cb870c7ec4b
 apiVersion: v1
 data:
   administrator.py: |
@@ -1898,12 +1898,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -2009,7 +2009,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -2049,7 +2049,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -2130,7 +2130,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-register-programs-9e52e6b498c8
+  name: ironic-register-programs-9cb870c7ec4b
   namespace: openstack
 ---
 # kubernetes:core/v1:Service ironic-chart/Service/openstack/ironic-api

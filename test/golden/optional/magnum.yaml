@@ -706,7 +706,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-register-34f94c411f8f
+# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-register-13799557594e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -718,7 +718,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-register-34f94c411f8f
+  name: magnum-register-13799557594e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -879,7 +879,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-register-programs-da37690f0110
+                  name: magnum-register-programs-f62bd50e7c06
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-60a9035a702e
 apiVersion: v1
@@ -1492,7 +1492,7 @@ metadata:
   name: magnum-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-register-programs-da37690f0110
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-register-programs-f62bd50e7c06
 apiVersion: v1
 data:
   administrator.py: |
@@ -1530,12 +1530,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -1641,7 +1641,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -1681,7 +1681,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1770,7 +1770,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-register-programs-da37690f0110
+  name: magnum-register-programs-f62bd50e7c06
   namespace: openstack
 ---
 # kubernetes:core/v1:Service magnum-chart/Service/openstack/magnum-api

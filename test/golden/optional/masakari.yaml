@@ -646,7 +646,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-hostmonitor-programs-c5a7695504c7
+                  name: masakari-hostmonitor-programs-b9f94491afe6
         - emptyDir: {}
           name: state
 ---
@@ -1075,7 +1075,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-register-40b79cb33549
+# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-register-4d69a5612038
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1087,7 +1087,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-register-40b79cb33549
+  name: masakari-register-4d69a5612038
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1248,7 +1248,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-register-programs-49be63b7d3af
+                  name: masakari-register-programs-8843eb6087ec
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-4d22c3f427f8
 apiVersion: v1
@@ -1560,7 +1560,7 @@ metadata:
   name: masakari-connected-py-3b29902a4fbc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-c5a7695504c7
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-b9f94491afe6
 apiVersion: v1
 data:
   kubernetes_api.py: |
@@ -1690,7 +1690,7 @@ data:
             masakari.post("/notifications", json={"notification": notification})
             print(f"{name} is lost", flush=True)
         except keystoneauth1.exceptions.Conflict:
-            print(f"Masakari knows already that {name} is lost", flush=True)
+            print(f"Masakari already knows that {name} is lost", flush=True)
 
 
     def watch(masakari: Api, nova: Api, now: float) -> None:
@@ -1707,7 +1707,7 @@ data:
             register(masakari, name, segment_of(nodes[name]))
         for name in hosts.keys() - states.keys():
             masakari.delete(f"/segments/{hosts[name]['failover_segment_id']}/hosts/{hosts[name]['uuid']}")
-            print(f"{name} is no compute node any more", flush=True)
+            print(f"{name} is no longer a compute node", flush=True)
 
 
     def main(configuration: str, region: str) -> None:
@@ -1721,7 +1721,7 @@ data:
                 pathlib.Path("/tmp/watched").touch()
             except (keystoneauth1.exceptions.ClientException, OSError) as error:
                 # A service that is away, or one of them just when a node is lost.
-                print(f"asked again in {INTERVAL} s: {error}", flush=True)
+                print(f"retrying in {INTERVAL} s: {error}", flush=True)
             time.sleep(INTERVAL)
 
 
@@ -1771,7 +1771,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-hostmonitor-programs-c5a7695504c7
+  name: masakari-hostmonitor-programs-b9f94491afe6
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-job-config
@@ -1906,7 +1906,7 @@ metadata:
   name: masakari-policy-yaml-581820935145
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-register-programs-49be63b7d3af
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-register-programs-8843eb6087ec
 apiVersion: v1
 data:
   administrator.py: |
@@ -1944,12 +1944,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -2055,7 +2055,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -2095,7 +2095,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -2186,7 +2186,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-register-programs-49be63b7d3af
+  name: masakari-register-programs-8843eb6087ec
   namespace: openstack
 ---
 # kubernetes:core/v1:Service masakari-chart/Service/openstack/masakari-api

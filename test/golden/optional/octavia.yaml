@@ -775,7 +775,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job octavia-chart/Job/openstack/octavia-register-95f85365c41f
+# kubernetes:batch/v1:Job octavia-chart/Job/openstack/octavia-register-b75aaf09529f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -787,7 +787,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-register-95f85365c41f
+  name: octavia-register-b75aaf09529f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -937,7 +937,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-register-programs-aef48691ec3e
+                  name: octavia-register-programs-09875206c8db
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-cc1a7aaa80c9
 apiVersion: v1
@@ -1392,7 +1392,7 @@ metadata:
   name: octavia-policy-yaml-36f8e7e749ea
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-register-programs-aef48691ec3e
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-register-programs-09875206c8db
 apiVersion: v1
 data:
   administrator.py: |
@@ -1430,12 +1430,12 @@ data:
                 session.get_token()
                 return Identity(session, url)
             except keystoneauth1.exceptions.Unauthorized as error:
-                remedy = "give admin the password that its Secret holds"
-                sys.exit(f"Keystone refuses user admin: {error}\n  remedy: {remedy}")
+                remedy = "set admin's password to the one in its Secret"
+                sys.exit(f"Keystone refuses user admin: {error}\n  fix: {remedy}")
             except keystoneauth1.exceptions.ClientException as error:
                 log(f"waiting for Keystone: {error}")
                 time.sleep(5)
-        sys.exit("Keystone did not answer")
+        sys.exit("Keystone did not respond")
   identity.py: |
     """Keystone's API for the programs that prepare the cloud.
 
@@ -1541,7 +1541,7 @@ data:
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
             identity.update("user", user, enabled=True, options=options)
-            log(f"exempted user {user['name']} from rules for people's passwords")
+            log(f"exempted user {user['name']} from the password rules")
 
 
     def ensure_user(identity, services, options, wanted):
@@ -1581,7 +1581,7 @@ data:
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, of which there was another")
+            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1662,7 +1662,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-register-programs-aef48691ec3e
+  name: octavia-register-programs-09875206c8db
   namespace: openstack
 ---
 # kubernetes:core/v1:Service octavia-chart/Service/openstack/octavia-api

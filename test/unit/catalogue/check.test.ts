@@ -30,32 +30,35 @@ test("what is right is accepted, whatever the case of the group", () => {
 
 test("a file that the service does not read is refused", () => {
   assert.deepEqual(said("cindr.conf", {}), [
-    'error: cindr.conf: there is no such configuration file; the files are cinder.conf, did you mean "cinder.conf"?',
+    'error: cindr.conf: unknown configuration file; the files are cinder.conf, did you mean "cinder.conf"?',
   ]);
-  assert.deepEqual(said("new.conf", {}), ["error: new.conf: exists from 2025.1 on, cinder runs 2024.1"]);
+  assert.deepEqual(said("new.conf", {}), ["error: new.conf: exists since 2025.1, but cinder runs 2024.1"]);
 });
 
 test("an unknown group is refused once, with what is near", () => {
   assert.deepEqual(said("cinder.conf", { keystone_authtokn: { a: 1, b: 2 } }), [
-    'error: cinder.conf [keystone_authtokn]: there is no such group, did you mean "keystone_authtoken"?',
+    'error: cinder.conf [keystone_authtokn]: unknown group, did you mean "keystone_authtoken"?',
   ]);
-  assert.match(said("cinder.conf", { default: { workers: 1 } })[0]!, /no such group, did you mean "DEFAULT"/);
+  assert.match(said("cinder.conf", { default: { workers: 1 } })[0]!, /unknown group, did you mean "DEFAULT"/);
 });
 
 test("an unknown option is refused with what is near, in its group and in others", () => {
   assert.deepEqual(rabbit({ rabbit_quorum_queues: true }), [
-    "error: cinder.conf [oslo_messaging_rabbit] rabbit_quorum_queues = true: there is no such option in this group, " +
+    "error: cinder.conf [oslo_messaging_rabbit] rabbit_quorum_queues = true: this group has no such option, " +
       'did you mean "rabbit_quorum_queue"?',
   ]);
-  assert.match(rabbit({ workers: 1 })[0]!, /no such option in this group, it exists in \[DEFAULT\]/);
-  assert.match(said("cinder.conf", { DEFAULT: { "api-rate": "x" } })[0]!, /is written api_rate in files/);
+  assert.match(rabbit({ workers: 1 })[0]!, /this group has no such option, it exists in \[DEFAULT\]/);
+  assert.match(
+    said("cinder.conf", { DEFAULT: { "api-rate": "x" } })[0]!,
+    /must be written api_rate in files/,
+  );
 });
 
 test("an option of other releases says which", () => {
-  assert.match(rabbit({ rabbit_stream_fanout: true })[0]!, /: exists from 2025.1 on, cinder runs 2024.1$/);
+  assert.match(rabbit({ rabbit_stream_fanout: true })[0]!, /: exists since 2025.1, but cinder runs 2024.1$/);
   assert.match(
     rabbit({ kombu_compression: "gzip" }, "2025.1")[0]!,
-    /: exists until 2024.1, cinder runs 2025.1$/,
+    /: exists until 2024.1, but cinder runs 2025.1$/,
   );
   assert.deepEqual(rabbit({ ssl: true }, "2024.2"), []);
   assert.match(rabbit({ ssl: true }, "2025.1")[0]!, /must be one of on, off; write it in quotes/);
@@ -63,7 +66,7 @@ test("an option of other releases says which", () => {
 
 test("a wrong value is refused with what is allowed", () => {
   assert.deepEqual(said("cinder.conf", { DEFAULT: { workers: "4" } }), [
-    'error: cinder.conf [DEFAULT] workers = "4": must be an integer from 1 on; write it without quotes: 4',
+    'error: cinder.conf [DEFAULT] workers = "4": must be an integer from 1 up; write it without quotes: 4',
   ]);
   assert.match(
     said("cinder.conf", { nova: { interface: "intern" } })[0]!,
@@ -72,13 +75,13 @@ test("a wrong value is refused with what is allowed", () => {
 });
 
 test("the service's own option wins over that of a library", () => {
-  assert.match(rabbit({ heartbeat_rate: -1 })[0]!, /must be an integer from 0 on/);
+  assert.match(rabbit({ heartbeat_rate: -1 })[0]!, /must be an integer from 0 up/);
 });
 
 test("a deprecated name is a warning, and an error where the name of today is set too", () => {
   assert.deepEqual(rabbit({ kombu_ssl_ca_certs: "/ca" }), [
-    'warning: cinder.conf [oslo_messaging_rabbit] kombu_ssl_ca_certs = "/ca": is a deprecated name, the option is ' +
-      "[oslo_messaging_rabbit] ssl_ca_file now",
+    'warning: cinder.conf [oslo_messaging_rabbit] kombu_ssl_ca_certs = "/ca": is a deprecated name of ' +
+      "[oslo_messaging_rabbit] ssl_ca_file",
   ]);
   assert.match(
     rabbit({ kombu_ssl_ca_certs: "/ca", ssl_ca_file: "/b" })[0]!,
@@ -93,13 +96,13 @@ test("a deprecated name is a warning, and an error where the name of today is se
     assert.match(both[0]!, /^error: .*has no effect.*kombu_ssl_ca_certs is set/);
     assert.match(both[1]!, /^warning/);
   }
-  assert.match(rabbit({ kombu_ssl_ca_certs: 5 })[0]!, /must be a text; .*its name is .* now/);
+  assert.match(rabbit({ kombu_ssl_ca_certs: 5 })[0]!, /must be a string; .*it was renamed to \[/);
 });
 
 test("an option that is deprecated for removal is a warning with the release", () => {
   assert.deepEqual(rabbit({ kombu_failover_strategy: "shuffle" }), [
     'warning: cinder.conf [oslo_messaging_rabbit] kombu_failover_strategy = "shuffle": is deprecated for removal since ' +
-      "2024.1: it does nothing soon, or already",
+      "2024.1, and may already have no effect",
   ]);
 });
 
@@ -113,7 +116,7 @@ test("a secret in plain is refused, and never shown", () => {
   for (const text of refused) assert.doesNotMatch(text, /geheim/);
   assert.match(
     refused[0]!,
-    /would be a secret in plain text.*environment variable OS_DEFAULT__TRANSPORT_URL$/,
+    /is a secret in plain text.*environment variable OS_DEFAULT__TRANSPORT_URL from it$/,
   );
 });
 
@@ -122,20 +125,17 @@ test("what is not to be checked is not, but for secrets", () => {
     said("cinder.conf", {}, { unchecked: { own: { thing: 1 }, DEFAULT: { workers: "x" } } }),
     [],
   );
-  assert.match(
-    said("cinder.conf", {}, { unchecked: { own: { my_password: "x" } } })[0]!,
-    /would be a secret/,
-  );
+  assert.match(said("cinder.conf", {}, { unchecked: { own: { my_password: "x" } } })[0]!, /is a secret/);
 });
 
 test("a service or release that is not known is checked for secrets only", () => {
   assert.deepEqual(said("any.conf", { DEFAULT: { any: 1 } }, { service: "other" }), []);
-  assert.match(
-    said("any.conf", { DEFAULT: { password: "x" } }, { service: "other" })[0]!,
-    /would be a secret/,
-  );
+  assert.match(said("any.conf", { DEFAULT: { password: "x" } }, { service: "other" })[0]!, /is a secret/);
   const later = said("cinder.conf", { DEFAULT: { any: 1 } }, { release: "2027.1" });
-  assert.match(later.join(), /^warning: cinder.conf: the options of cinder 2027.1 are not known[^:]*$/);
+  assert.match(
+    later.join(),
+    /^warning: cinder.conf: the options of cinder 2027.1 are unknown and were not checked; known releases: [^:]*$/,
+  );
 });
 
 const rendered = (text: string, environment: Record<string, string | undefined> = {}, unchecked = {}) =>
@@ -155,8 +155,8 @@ test("the text of a file is checked as oslo.config reads it", () => {
     rendered("[DEFAULT]\nworkers = 4\n[oslo_messaging_rabbit]\nrabbit_quorum_queue: YES\n"),
     [],
   );
-  assert.match(rendered("[DEFAULT]\nworkers = four\n")[0]!, /workers = "four": must be an integer from 1 on/);
-  assert.match(rendered("[DEFAULT]\nworkers = 1\nworkers = 2\n")[0]!, /is given 2 times/);
+  assert.match(rendered("[DEFAULT]\nworkers = four\n")[0]!, /workers = "four": must be an integer from 1 up/);
+  assert.match(rendered("[DEFAULT]\nworkers = 1\nworkers = 2\n")[0]!, /is set 2 times/);
   assert.match(rendered("[DEFAULT]\nworkers\n")[0]!, /line 2 has neither "=" nor ":": workers/);
   assert.deepEqual(rendered("[DEFAULT]\nworkers = $other\n"), []);
   assert.deepEqual(
@@ -178,10 +178,10 @@ test("environment variables that oslo.config reads must name options", () => {
   ]);
   assert.match(
     rendered("", { OS_OSLO_MESSAGING_RABBIT__KOMBU_SSL_CA_CERTS: "/a" })[0]!,
-    /deprecated name.*SSL_CA_FILE now/,
+    /deprecated name.*SSL_CA_FILE$/,
   );
   assert.match(rendered("", { OS_DEFAULT__WORKERS: "two" })[0]!, /= "two": must be an integer/);
-  assert.match(rendered("", { OS_DEFAULT__TRANSPORT_URL: "geheim" })[0]!, /would be a secret in plain text/);
+  assert.match(rendered("", { OS_DEFAULT__TRANSPORT_URL: "geheim" })[0]!, /is a secret in plain text/);
 });
 
 test("all mistakes are in one error", () => {
@@ -189,8 +189,7 @@ test("all mistakes are in one error", () => {
   const findings = checkConfiguration({ service: "cinder", release: "2024.1", config }, fixture);
   assert.throws(() => refuse("cinder: the configuration", findings), {
     name: "UserError",
-    message:
-      /^cinder: the configuration has 2 mistakes: \n  - .*workers = 0.*\n  - .*workrs = 1.*\n  remedy: /,
+    message: /^cinder: the configuration has 2 errors: \n  - .*workers = 0.*\n  - .*workrs = 1.*\n  fix: /,
   });
   assert.doesNotThrow(() => refuse("cinder: the configuration", []));
 });

@@ -21,7 +21,7 @@ test("Cinder's backends are the groups that enabled_backends lists", () => {
   assert.match(said("cinder", { backend: { backend_host: "a" } })[0]!, /enabled_backends does not list it/);
   assert.deepEqual(said("cinder", { ceph }, { DEFAULT }), []);
   assert.deepEqual(said("cinder", { DEFAULT, cephh: ceph }), [
-    'cinder.conf [cephh]: there is no such group: [DEFAULT] enabled_backends does not list it, but ceph, did you mean "ceph"?',
+    'cinder.conf [cephh]: unknown group: [DEFAULT] enabled_backends does not list it; it lists ceph, did you mean "ceph"?',
   ]);
   assert.match(
     said("cinder", { DEFAULT, ceph: { ...ceph, lvm_type: "thin" } })[0]!,
@@ -30,7 +30,7 @@ test("Cinder's backends are the groups that enabled_backends lists", () => {
   assert.match(said("cinder", { DEFAULT, ceph: { reserved_percentage: 101 } })[0]!, /from 0 to 100/);
   assert.match(
     said("cinder", { DEFAULT, ceph: { backend_name: "x" } })[0]!,
-    /deprecated name, the option is \[ceph\] volume_backend_name/,
+    /deprecated name of \[ceph\] volume_backend_name/,
   );
   const foreign = { volume_driver: "vendor.Driver", lvm_type: "thin", rbd_pool: "x" };
   assert.deepEqual(said("cinder", { DEFAULT, ceph: foreign }), []);
@@ -49,7 +49,7 @@ test("Glance's stores are the keys of enabled_backends, and two that it reserves
   );
   assert.match(
     said("glance", { ceph: { rbd_store_pool: "x" } })[0]!,
-    /enabled_backends does not list it, but nothing/,
+    /enabled_backends does not list it; it lists nothing/,
   );
 });
 
@@ -58,7 +58,7 @@ test("Barbican's secret stores have a prefix", () => {
   assert.deepEqual(said("barbican", { secretstore, "secretstore:a": { crypto_plugin: "x" } }), []);
   assert.match(
     said("barbican", { secretstore, "secretstore:b": { crypto_plugin: "x" } })[0]!,
-    /does not list it, but a/,
+    /does not list it; it lists a/,
   );
 });
 
@@ -72,7 +72,7 @@ test("Nova's mediated devices and physical networks have groups of their own", (
   assert.deepEqual(said("nova", groups), []);
   assert.match(
     said("nova", { ...groups, neutron: {} })[0]!,
-    /\[neutron\] physnets does not list it, but nothing/,
+    /\[neutron\] physnets does not list it; it lists nothing/,
   );
 });
 
@@ -98,10 +98,7 @@ test("a group with auth_type takes the options of its plugin, or of all of them"
     said("cinder", { nova: { auth_type: "password", system_scope: "all" } })[0]!,
     /auth_type password does not read it, "v3token" does/,
   );
-  assert.match(
-    said("cinder", { nova: { "user-name": "x" } })[0]!,
-    /deprecated name, the option is \[nova\] username/,
-  );
+  assert.match(said("cinder", { nova: { "user-name": "x" } })[0]!, /deprecated name of \[nova\] username/);
 });
 
 test("a plugin that does not exist is refused", () => {
@@ -114,5 +111,5 @@ test("a plugin that does not exist is refused", () => {
 test("auth_section names a group that takes them instead", () => {
   const common = { auth_type: "password", username: "x" };
   assert.deepEqual(said("cinder", { nova: { auth_section: "common" }, common }), []);
-  assert.match(said("cinder", { common })[0]!, /no such group/);
+  assert.match(said("cinder", { common })[0]!, /unknown group/);
 });

@@ -19,11 +19,11 @@ test("a # in a value is part of it", () => {
 
 test("indented lines continue a value until an empty line", () => {
   assert.deepEqual(read("[a]\nb = 1\n  2\n\t3\nc = 4"), { a: { b: ["1\n2\n3"], c: ["4"] } });
-  assert.deepEqual(errors("[a]\nb = 1\n\n  2\n"), ["4 continues no option"]);
+  assert.deepEqual(errors("[a]\nb = 1\n\n  2\n"), ["4 is indented, but does not continue an option"]);
 });
 
 test("a line of blanks ends a value", () => {
-  assert.deepEqual(errors("[a]\nb = 1\n   \n  2\n"), ["4 continues no option"]);
+  assert.deepEqual(errors("[a]\nb = 1\n   \n  2\n"), ["4 is indented, but does not continue an option"]);
 });
 
 test("an option given several times has several values, also over groups of one name", () => {
@@ -38,11 +38,11 @@ test("one pair of quotes goes from the first line", () => {
 
 test("lines that are none of a configuration file are reported with their number", () => {
   assert.deepEqual(errors("a = 1\n[b\n[]\n[c]\nd\n= e\n"), [
-    "1 stands before the first [group]",
-    "2 is no [group]",
-    "3 is no [group]",
+    "1 comes before the first [group]",
+    "2 is not a valid [group] header",
+    "3 is not a valid [group] header",
     '5 has neither "=" nor ":"',
-    "6 has no name of an option",
+    "6 has no option name",
   ]);
 });
 

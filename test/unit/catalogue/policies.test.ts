@@ -39,17 +39,17 @@ const right = [
   "project_id:%(project_id)s",
 ];
 const wrong: [string, RegExp][] = [
-  ["admin", /"admin" is no check such as role:admin/],
+  ["admin", /"admin" is not a valid check such as role:admin/],
   [" ", /missing at its end/],
   ["role:admin or", /missing at its end/],
-  ["role: admin", /"role:" is no check/],
+  ["role: admin", /"role:" is not a valid check/],
   ["role:admin role:member", /"and" or "or" is missing before "role:member"/],
   ["role:admin && role:member", /missing before "&&"/],
   ["and role:admin", /a check is missing before "and"/],
   ["role:a or ()", /a check is missing before "\)"/],
-  ["(role:admin", /a "\(" without its "\)"/],
-  ["role:admin)", /a "\)" without its "\("/],
-  ["'role:admin'", /is no check/],
+  ["(role:admin", /a "\(" has no matching "\)"/],
+  ["role:admin)", /a "\)" has no matching "\("/],
+  ["'role:admin'", /is not a valid check/],
   // Python would fail at each request, and the service answer 500.
   ["project_id:%(project_id)", /a "%" that does not begin a name such as %\(project_id\)s/],
 ];
@@ -75,10 +75,10 @@ test("What nobody could fulfil, and names that do not exist, are errors, all at 
       "server:old": "",
     }),
     [
-      'error: policy.yaml flavor:create = "role:admin or": a check is missing at its end; nova would refuse everybody',
-      'error: policy.yaml flavor:creat: is no rule of nova 2024.1, and no other rule refers to it, did you mean "flavor:create" or "flavor:delete"?',
+      'error: policy.yaml flavor:create = "role:admin or": a check is missing at its end; nova would deny every request',
+      'error: policy.yaml flavor:creat: is not a rule of nova 2024.1, and no other rule refers to it, did you mean "flavor:create" or "flavor:delete"?',
       'error: policy.yaml flavor:delete = "rule:context_is_admn": refers to "context_is_admn", which is neither a rule of nova 2024.1 nor among these policies, did you mean "context_is_admin"?',
-      "error: policy.yaml server:manager: exists from 2025.1 on, nova runs 2024.1",
+      "error: policy.yaml server:manager: exists since 2025.1, but nova runs 2024.1",
     ],
   );
 });
@@ -86,13 +86,13 @@ test("What nobody could fulfil, and names that do not exist, are errors, all at 
 test("A deprecated name is a warning that says today's, unless it has no effect", () => {
   const old = { "flavor:manage": "role:a" };
   assert.deepEqual(said(old), [
-    "warning: policy.yaml flavor:manage: is a deprecated name, the rule is flavor:create, flavor:delete now",
+    "warning: policy.yaml flavor:manage: is a deprecated name of flavor:create, flavor:delete",
   ]);
   assert.match(said({ ...old, "flavor:create": "" })[0]!, /^warning/);
   assert.match(said({ ...old, "flavor:create": "", "flavor:delete": "" })[0]!, /^error: .* has no effect/);
   assert.match(
     said({ "flavor:create": "rule:flavor:manage" })[0]!,
-    /^error: .* the rule is flavor:create now/,
+    /^error: .* a deprecated name of flavor:create/,
   );
   assert.match(said({ admin_api: "" })[0]!, /^warning: .* deprecated for removal since 21.0.0/);
 });
@@ -110,25 +110,25 @@ test("Rules that lead back to themselves are refused, also by way of the service
 
 test("A rule for tokens of projects says so where the system's scope is asked for", () => {
   const [scope] = said({ "flavor:create": "role:admin and system_scope:all" });
-  assert.match(scope!, /^warning: .* is for tokens of a project, which have no system_scope/);
+  assert.match(scope!, /^warning: .* applies to project tokens, which have no system_scope/);
   assert.deepEqual(said({ context_is_admin: "role:admin and system_scope:all" }), []);
 });
 
 test("Neutron has a rule for each attribute that it shows, and checks that must have a form", () => {
   const ofPorts = (name: string, text = "role:admin") => said({ [name]: text }, { service: "neutron" });
   assert.deepEqual(ofPorts("get_port:device_id"), []);
-  assert.match(ofPorts("get_prt:device_id")[0]!, /is no rule/);
+  assert.match(ofPorts("get_prt:device_id")[0]!, /is not a rule/);
   assert.deepEqual(ofPorts("get_port", "field:networks:shared=True or tenant_id:%(tenant_id)s"), []);
   assert.match(
     ofPorts("get_port", "field:shared")[0]!,
-    /does not start with .* than field:networks:shared=True/,
+    /does not start unless .* has the form field:networks:shared=True/,
   );
 });
 
 test("The rules of a release that is not known are not checked, but their language is", () => {
   const later = said({ "flavor:creat": "admin" }, { release: "2030.1" });
-  assert.match(later[0]!, /^error: .*"admin" is no check/);
-  assert.match(later[1]!, /^warning: .*the rules of nova 2030.1 are not known and not checked/);
+  assert.match(later[0]!, /^error: .*"admin" is not a valid check/);
+  assert.match(later[1]!, /^warning: .*the policies of nova 2030.1 are unknown and were not checked/);
   assert.equal(later.length, 2);
 });
 
@@ -136,7 +136,7 @@ test("A service without policies takes none, and no other file is read beside th
   assert.match(said({ a: "" }, { service: "horizon" })[0]!, /horizon has no policies of its own/);
   const beside = (policy_file: string) =>
     said({ "flavor:create": "" }, { config: { "nova.conf": { oslo_policy: { policy_file } } } });
-  assert.match(beside("mine.yaml")[0]!, /\[oslo_policy\] policy_file names; remove one of them/);
+  assert.match(beside("mine.yaml")[0]!, /\[oslo_policy\] policy_file; remove one of them/);
   assert.deepEqual(beside("/etc/nova/policy.yaml"), []);
 });
 
@@ -146,7 +146,7 @@ test("The catalogue knows the rules of all services that have some, in the relea
   for (const service of ["barbican", "cinder", "glance", "heat", "keystone", "neutron", "nova", "placement"])
     for (const release of ["2024.1", "2025.1"]) {
       const findings = checkPolicies({ service, release, policies: { nonsense: "" } });
-      assert.match(findings[0]!.message, /is no rule of/, `${service} ${release}`);
+      assert.match(findings[0]!.message, /is not a rule of/, `${service} ${release}`);
       assert.equal(errorsOf(findings).length, 1);
     }
 });

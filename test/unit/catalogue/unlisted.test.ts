@@ -96,7 +96,7 @@ test("Samples of Glance name a group that it does not read", () => {
   assert.deepEqual(said("glance", "2024.1", "glance-api.conf", text("glance_download_properties")), []);
   assert.match(
     said("glance", "2024.1", "glance-api.conf", text("glance_download_opts"))[0]!,
-    /^warning: .*does nothing/,
+    /^warning: .*may already have no effect/,
   );
 });
 
@@ -117,7 +117,7 @@ test("What libraries register by themselves is read by the services that use the
   assert.ok(has("nova", "2025.1", "nova.conf", "ext_oauth2_auth", "introspect_endpoint"));
   assert.match(
     said("nova", "2026.1", "nova.conf", "[s3_token]\ntimeout = 5\n")[0]!,
-    /exists until 2025\.2, nova runs 2026\.1/,
+    /exists until 2025\.2, but nova runs 2026\.1/,
   );
 });
 
@@ -130,11 +130,11 @@ test("Headings without options set nothing, as in the samples that distributions
 test("A comment behind a value is told from the value", () => {
   assert.match(
     said("cinder", "2024.1", "cinder.conf", "[DEFAULT]\nvolumes_dir = /srv/volumes  # on disk 2\n")[0]!,
-    /^warning: .*oslo\.config takes the comment for a part of the value/,
+    /^warning: .*oslo\.config reads the comment as part of the value/,
   );
   assert.match(
     said("cinder", "2024.1", "cinder.conf", "[DEFAULT]\nosapi_volume_workers = 4 ; all\n")[0]!,
-    /^error: .*must be an integer.*; write the comment on a line of its own/,
+    /^error: .*must be an integer.*; put the comment on its own line/,
   );
 });
 

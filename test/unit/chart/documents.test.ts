@@ -87,5 +87,5 @@ test("an object without name and a document that is no object are errors", () =>
     () => open([{ apiVersion: "v1", kind: "Pod", metadata: { generateName: "x-" } }]),
     /chart example renders an object without apiVersion, kind or metadata.name: .*generateName/,
   );
-  assert.throws(() => open(["text"]), /a document that is no object: "text"/);
+  assert.throws(() => open(["text"]), /a document that is not an object: "text"/);
 });

@@ -36,13 +36,13 @@ test("operations that do not apply are errors that name them", () => {
   const fails = (operation: JsonPatchOperation, message: RegExp) =>
     assert.throws(() => apply({ a: [1], b: "x" }, operation), message);
   fails({ op: "test", path: "/b", value: "y" }, /operation 1, test \/b: the value is "x", not "y"/);
-  fails({ op: "replace", path: "/c", value: 1 }, /there is no "c"/);
-  fails({ op: "remove", path: "/a/1" }, /there is no item 1 in a list of 1/);
-  fails({ op: "add", path: "/a/01", value: 1 }, /"01" is no index/);
-  fails({ op: "add", path: "/b/c", value: 1 }, /would lie in a string/);
+  fails({ op: "replace", path: "/c", value: 1 }, /"c" does not exist/);
+  fails({ op: "remove", path: "/a/1" }, /index 1 is out of range for a list of 1/);
+  fails({ op: "add", path: "/a/01", value: 1 }, /"01" is not a list index/);
+  fails({ op: "add", path: "/b/c", value: 1 }, /cannot look up "c" in a string/);
   fails({ op: "add", path: "b", value: 1 }, /does not start with a slash/);
-  fails({ op: "move", from: "/a", path: "/a/0" }, /cannot move into itself/);
-  fails({ op: "patch", path: "/a" } as never, /no such operation/);
+  fails({ op: "move", from: "/a", path: "/a/0" }, /cannot be moved into itself/);
+  fails({ op: "patch", path: "/a" } as never, /unknown operation/);
 });
 
 test("nothing is applied to the given document", () => {

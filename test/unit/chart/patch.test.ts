@@ -57,10 +57,10 @@ test("a patch that matches nothing names the near misses", () => {
       applyPatches(objects(), [
         { target: { kind: "Deployment", name: "nova-ap", namespace: "cloud" }, patch: label },
       ]),
-    /patch 1 matches no object: target .*nova-ap.*: the nearest are Deployment cloud\/nova-api/,
+    /patch 1 matches no object: target .*nova-ap.*: the closest are Deployment cloud\/nova-api/,
   );
-  assert.throws(() => chosen({ name: "(" }), /patch 1, target.name is no regular expression/);
-  assert.throws(() => chosen({ labelSelector: "a=b=c" }), /"a=b=c" is no label requirement/);
+  assert.throws(() => chosen({ name: "(" }), /patch 1, target.name is not a valid regular expression/);
+  assert.throws(() => chosen({ labelSelector: "a=b=c" }), /"a=b=c" is not a valid label selector/);
 });
 
 test("a custom resource gets a JSON merge patch: lists are replaced", () => {
@@ -98,7 +98,7 @@ test("a patch that does not apply names patch, object and operation", () => {
       applyPatches(objects(), [
         { target: { name: "nova-compute" }, patch: [{ op: "remove", path: "/spec/nothing" }] },
       ]),
-    /patch 1 does not apply to StatefulSet cloud\/nova-compute: operation 1, remove \/spec\/nothing: there is no "nothing"/,
+    /patch 1 does not apply to StatefulSet cloud\/nova-compute: operation 1, remove \/spec\/nothing: "nothing" does not exist/,
   );
   assert.throws(
     () => applyPatches(objects(), [{ target: { kind: "Service" }, patch: { metadata: { name: "other" } } }]),

@@ -55,7 +55,7 @@ test("an archive with another digest is refused", () =>
       version: "1.0.0",
       digest: "0".repeat(64),
     };
-    await assert.rejects(chartArchive(chart), new RegExp(`its digest is ${digest}, not 0{64}\\s+remedy:`));
+    await assert.rejects(chartArchive(chart), new RegExp(`its digest is ${digest}, not 0{64}\\s+fix:`));
   }));
 
 test("a chart, a version and a repository that are not there are told apart", () =>
@@ -66,11 +66,11 @@ test("a chart, a version and a repository that are not there are told apart", ()
       version: "1.0.0",
       digest: "1".repeat(64),
     };
-    await assert.rejects(chartArchive({ ...chart, version: "2.0.0" }), /there is no such version/);
-    await assert.rejects(chartArchive({ ...chart, name: "redis" }), /there is no such chart/);
+    await assert.rejects(chartArchive({ ...chart, version: "2.0.0" }), /version not found/);
+    await assert.rejects(chartArchive({ ...chart, name: "redis" }), /chart not found/);
     await assert.rejects(
       chartArchive({ ...chart, repository: "http://127.0.0.1:9" }),
-      /valkey 1\.0\.0 cannot be had from/,
+      /cannot download chart valkey 1\.0\.0 from/,
     );
   }));
 

@@ -106,7 +106,7 @@ test("unknown directives and items without key are errors", () => {
   assert.throws(() => pod({ a: {} }, { a: { $patch: "remove" } }), /\$patch is "remove"/);
   assert.throws(
     () => pod({ containers: [] }, { containers: [{ image: "x" }] }),
-    /item of containers has no name/,
+    /item of containers lacks the merge key name/,
   );
 });
 

@@ -80,11 +80,11 @@ test("an image or a workload that is not there is an error with the nearest name
   const objects = [workload("Deployment", "nova-api")];
   assert.throws(
     () => transform(objects, { replicas: [{ name: "nova-ap", count: 2 }] }),
-    /transformers.replicas names "nova-ap".*there are nova-api[^]*did you mean "nova-api"/,
+    /transformers.replicas refers to "nova-ap".*there are nova-api[^]*did you mean "nova-api"/,
   );
   assert.throws(
     () => transform(objects, { images: [{ name: "registry:5000/ap", newTag: "2" }] }),
-    /transformers.images names "registry:5000\/ap"/,
+    /transformers.images refers to "registry:5000\/ap"/,
   );
 });
 
@@ -96,6 +96,6 @@ test("resources add objects, in the chart's namespace, but none that the chart h
   ]);
   assert.throws(
     () => withResources([object("ConfigMap", "extra")], [extra], "cloud"),
-    /transformers.resources holds ConfigMap cloud\/extra, which the chart renders\n  remedy: use a patch/,
+    /transformers.resources contains ConfigMap cloud\/extra, which the chart already renders\n  fix: use a patch/,
   );
 });

@@ -27,7 +27,7 @@ test("Findings with their lines, and the exit code that says there are errors", 
   assert.match(out, /nova.conf:2: error: \[DEFAULT\] debug = "maybe": must be true or false/);
   assert.match(out, /nova.conf:7: error: .*rabbit_quorum_queues: .*did you mean "rabbit_quorum_queue"/);
   assert.match(out, /nova.conf:9: error: the line has neither/);
-  assert.match(out, /nova.conf:10: error: \[libvrt\]: there is no such group, did you mean "libvirt"/);
+  assert.match(out, /nova.conf:10: error: \[libvrt\]: unknown group, did you mean "libvirt"/);
   assert.match(out, /nova 2024.1: 6 options, 5 errors, 0 warnings$/);
 });
 
@@ -37,7 +37,7 @@ test("Secrets may stand there unless they must not, and are never shown", async 
   assert.doesNotMatch((await check(nova)).out, /transport_url/);
   assert.match(
     (await check(nova, "--no-secrets")).out,
-    /nova.conf:4: error: \[DEFAULT\] transport_url: would be a secret/,
+    /nova.conf:4: error: \[DEFAULT\] transport_url: is a secret/,
   );
 });
 
@@ -106,7 +106,10 @@ test("Values that set no options of a file are right, and say what was not looke
   const uwsgi = file("uwsgi.yaml", "conf: { heat_api_uwsgi: { uwsgi: { processes: 2 } } }");
   const { code, out } = await check(uwsgi);
   assert.equal(code, 0);
-  assert.match(out, /not checked, .*: conf\.heat_api_uwsgi\nheat 2024\.1: 0 options, 0 errors, 0 warnings$/);
+  assert.match(
+    out,
+    /skipped, because .*: conf\.heat_api_uwsgi\nheat 2024\.1: 0 options, 0 errors, 0 warnings$/,
+  );
   const horizon = file(
     "dashboard.yaml",
     "conf: { horizon: { branding: { logo: x }, local_settings: { config: { session_timeout: soon } } } }",
@@ -115,12 +118,12 @@ test("Values that set no options of a file are right, and say what was not looke
   assert.match(dashboard.out, /SESSION_TIMEOUT = "soon": must be an integer/);
   assert.match(
     dashboard.out,
-    /not checked, .*: conf\.horizon\.branding\nhorizon 2024\.1: 1 options, 1 errors/,
+    /skipped, because .*: conf\.horizon\.branding\nhorizon 2024\.1: 1 options, 1 errors/,
   );
   for (const [path, ...args] of [[file("empty.yaml")], [file("pods.yaml", "pod: {}"), "--service", "nova"]])
     assert.match(
       (await check(path!, ...args)).out,
-      /no options, for conf: is neither.*\n.*0 options, 0 errors/,
+      /no options found; conf: is neither.*\n.*0 options, 0 errors/,
     );
 });
 
@@ -138,10 +141,10 @@ test("The sections of values tell whose they are", async () => {
       (await check(file("whose.yaml", `conf: { ${conf} }`))).out,
       new RegExp(`^${service} 202`, "m"),
     );
-  await assert.rejects(check(file("whose.yaml", "conf: { policy: {} }")), /does not say whose/);
+  await assert.rejects(check(file("whose.yaml", "conf: { policy: {} }")), /cannot tell which service/);
   await assert.rejects(
     check(file("whose.yaml", "conf: { nova: {} }"), "--service", "glance"),
-    /values of nova, not of glance/,
+    /values for nova, not for glance/,
   );
 });
 
@@ -151,8 +154,11 @@ test("A list of backends may be the chart's, or in another file of values", asyn
     "conf: { backends: { rbd1: { rbd_pool: disks }, fast: { rbd_pol: disks } } }",
   );
   const { out } = await check(values);
-  assert.match(out, /\[fast\] rbd_pol: there is no such option in this group, did you mean "rbd_pool"/);
-  assert.match(out, /warning: cinder\.conf \[fast\]: runs only where \[DEFAULT\] enabled_backends lists it/);
+  assert.match(out, /\[fast\] rbd_pol: this group has no such option, did you mean "rbd_pool"/);
+  assert.match(
+    out,
+    /warning: cinder\.conf \[fast\]: takes effect only if \[DEFAULT\] enabled_backends lists it/,
+  );
   assert.match(out, /1 errors, 1 warnings$/);
 });
 
@@ -166,11 +172,8 @@ test("What helm would write otherwise is wrong, unless it means the same", async
     "    cors: { allowed_origin: [no, a] }",
   );
   const { out } = await check(values);
-  assert.match(
-    out,
-    /image_size_cap = "1099511627776": becomes "1\.099511627776e\+12" .*; write it in quotes/,
-  );
-  assert.match(out, /cinder_store_password: becomes another text/);
+  assert.match(out, /image_size_cap = "1099511627776": becomes "1\.099511627776e\+12" .*; quote the value/);
+  assert.match(out, /cinder_store_password: becomes a different string/);
   assert.match(out, /filesystem_store_file_perm = "0640": becomes "416"/);
   assert.match(out, /allowed_origin = "no,a": becomes "false,a"/);
   assert.match(out, /6 options, 4 errors, 0 warnings$/);
@@ -196,7 +199,10 @@ test("Values are found wherever tools have them", async () => {
     const text = lines.map((line, index) => (lines[index - 1]?.endsWith("|-") ? `        ${line}` : line));
     const { code, out } = await check(file("wrapped.yaml", ...text));
     assert.equal(code, 1, place);
-    assert.ok(out.includes(` ${place}.heat: error: heat.conf [DEFAULT] debg: there is no such option`), out);
+    assert.ok(
+      out.includes(` ${place}.heat: error: heat.conf [DEFAULT] debg: this group has no such option`),
+      out,
+    );
   }
 });
 
@@ -257,7 +263,7 @@ test("What helm takes is a warning, what it does not take an error in the user's
   const twice = file("twice.yaml", "conf:", "  nova:", "    DEFAULT:", "      debug: 5", "      debug: true");
   assert.match(
     (await check(twice)).out,
-    /twice\.yaml:5: warning: debug stands twice .*\nnova 2024\.1: 1 options, 0 errors, 1 warnings$/,
+    /twice\.yaml:5: warning: duplicate key debug;.*\nnova 2024\.1: 1 options, 0 errors, 1 warnings$/,
   );
   const two = file(
     "two.yaml",
@@ -265,12 +271,15 @@ test("What helm takes is a warning, what it does not take an error in the user's
     "---",
     "conf: { nova: { x: {} } }",
   );
-  assert.match((await check(two)).out, /two\.yaml:3: warning: helm does not read this document/);
+  assert.match((await check(two)).out, /two\.yaml:3: warning: Helm ignores this document/);
   await assert.rejects(
     check(file("tabs.yaml", "conf:", "\tnova: {}")),
     /line 2: Tabs.*\n.*indent with spaces/,
   );
-  await assert.rejects(check(file("raw.yaml", "conf: {{ conf }}")), /is a template: line 1 has {{ conf }}/);
+  await assert.rejects(
+    check(file("raw.yaml", "conf: {{ conf }}")),
+    /is a template: line 1 contains {{ conf }}/,
+  );
   const quoted = file("quoted.yaml", "conf: { nova: { DEFAULT: { debug: '{{ debug }}' } } }");
-  assert.match((await check(quoted)).out, /\[DEFAULT\] debug: holds the template {{ debug }}/);
+  assert.match((await check(quoted)).out, /\[DEFAULT\] debug: contains the template {{ debug }}/);
 });

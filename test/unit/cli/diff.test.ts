@@ -51,11 +51,11 @@ const between = (from: string, to: string) =>
 test("All kinds of changes; those of a library once for all files that have it", () => {
   assert.deepEqual(between("2024.1", "2025.1").sort(), [
     "added | new.conf DEFAULT.one | a port from 0 to 65535",
-    "added | nova.conf <backend>.pool | a text",
+    "added | nova.conf <backend>.pool | a string",
     "added | nova.conf,agent.conf DEFAULT.use_syslog | true or false",
     "default | nova.conf DEFAULT.workers | 1 | 2",
     "deprecated | nova.conf DEFAULT.legacy",
-    "limits | nova.conf DEFAULT.workers | an integer | an integer from 1 on",
+    "limits | nova.conf DEFAULT.workers | an integer | an integer from 1 up",
     "removed | nova.conf DEFAULT.gone",
     "renamed | nova.conf Api.moved | DEFAULT.moves | Api.moved",
     "renamed | nova.conf DEFAULT.new_name | DEFAULT.old_name | DEFAULT.new_name",

@@ -95,7 +95,7 @@ test("A pending operation counts only until a later update has succeeded", async
 
 test("Nothing is restored if the current data cannot be backed up", async () => {
   give("status", { status: { conditions: [{ type: "Failed", status: "True" }] } });
-  await assert.rejects(restore(), /the Job has failed/);
+  await assert.rejects(restore(), /the Job failed/);
   assert.match(calls(), /"before"/);
   assert.doesNotMatch(calls(), /"fetch"|rollout/);
 });

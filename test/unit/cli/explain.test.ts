@@ -11,7 +11,7 @@ test("An option: what it is, and where a stack file sets it", async () => {
   const { code, out } = await explain("nova.conf", "DEFAULT", "cpu_allocation_ratio");
   assert.equal(code, 0);
   assert.match(out, /^nova.conf \[DEFAULT\] cpu_allocation_ratio \(nova 2024.1\)$/m);
-  assert.match(out, /type +a number from 0 on$/m);
+  assert.match(out, /type +a number from 0 up$/m);
   assert.match(out, /releases +2024.1/);
   assert.match(out, /genestack:nova:\n.*nova.conf: { DEFAULT: { cpu_allocation_ratio: /);
 });
@@ -21,7 +21,7 @@ test("An option is found without its group, the service by its name, and groups 
   assert.match((await explain("nova", "[Libvirt]", "cpu-mode")).out, /nova.conf \[libvirt\] cpu_mode/);
   assert.match(
     (await explain("nova.conf", "debug")).out,
-    /4 groups have it[^]*\[DEFAULT\] +true or false, default false/,
+    /found in 4 groups[^]*\[DEFAULT\] +true or false, default false/,
   );
 });
 
@@ -38,14 +38,14 @@ test("Options of plugins, drivers and groups that the user names", async () => {
   assert.match(out, /drivers +.*cinder.volume.drivers.rbd.RBDDriver/);
   assert.match(
     (await explain("cinder.conf")).out,
-    /groups that the user names:\n +backend .*\[DEFAULT\] enabled_backends/,
+    /user-defined groups:\n +backend .*\[DEFAULT\] enabled_backends/,
   );
 });
 
 test("A group lists its options, a file its groups and libraries", async () => {
   assert.match(
     (await explain("placement.conf", "placement_database")).out,
-    /^ +connection +a text \(required, secret\)$/m,
+    /^ +connection +a string \(required, secret\)$/m,
   );
   const { out } = await explain("placement.conf");
   assert.match(out, /libraries [^]*oslo.policy/);

@@ -51,7 +51,7 @@ test("an update says what differs from the one before: releases, settings, objec
   assert.equal(
     textOf(second!),
     `2  2026-12-22 06:30 UTC  succeeded
-   commit c0ffee, with other changes, by Jo
+   commit c0ffee, with uncommitted changes, by Jo
    objects: 2 updated, 1 replaced
    release of nova: 2024.1 -> 2025.1
    genestack:imageRegistryLogin: none -> [secret]
@@ -70,7 +70,7 @@ test("an update outside of a repository, and one that did nothing, are listed as
 
 test("a wrong number of updates is refused", async () => {
   for (const last of ["0", "-1", "five"])
-    await assert.rejects(run("history", `--last=${last}`), /--last .* is no number of updates\n.*--last 5/s);
+    await assert.rejects(run("history", `--last=${last}`), /--last .* is not a positive number\n.*--last 5/s);
 });
 
 test("All updates are asked for, of which Pulumi gives the last ten otherwise", async () => {

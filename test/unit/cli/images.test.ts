@@ -23,7 +23,7 @@ test("Help says what each command does", async () => {
   for (const command of commands)
     assert.match(
       (await run("images", command, "--help")).out,
-      new RegExp(`^usage: genestack images ${command} `),
+      new RegExp(`^Usage: genestack images ${command} `),
     );
 });
 
@@ -39,7 +39,10 @@ test("The images of a stack are listed with where they come from", async () => {
     (await run("images", "list")).out,
     /^docker\.io\/openstackhelm\/libvirt:\S+ +public registry/m,
   );
-  await assert.rejects(run("images", "list", "--stack", "bsae"), /no stack "bsae", did you mean "base"/);
+  await assert.rejects(
+    run("images", "list", "--stack", "bsae"),
+    /stack "bsae" has no stack file, did you mean "base"/,
+  );
 });
 
 test("All images of the stack base are built here; of releases that are not, the published ones stand in", async () => {
@@ -53,10 +56,7 @@ test("All images of the stack base are built here; of releases that are not, the
     of("skyline", "2025.1").published.map(({ name }) => name),
     ["skyline:2025.1"],
   );
-  assert.throws(
-    () => of("glance", "2025.2"),
-    /nothing to build \S+openstack:2025\.2 from\n.*2024\.1, 2025\.1/,
-  );
+  assert.throws(() => of("glance", "2025.2"), /cannot build \S+openstack:2025\.2\n.*2024\.1, 2025\.1/);
 });
 
 test("A registry is named as references name it, and what is clear is taken", () => {
@@ -67,14 +67,13 @@ test("A registry is named as references name it, and what is clear is taken", ()
     ["localhost/cloud", "localhost/cloud"],
     ["127.0.0.1:5000", "127.0.0.1:5000"],
   ] as const)
-    assert.equal(registryOf([given]), meant);
+    assert.equal(registryOf(given), meant);
   for (const given of [
     ...["", "cloud", "my_host.example.org", "registry.example.org/cloud:1", "registry.example.org//cloud"],
     ...["registry.example.org/a b", "user@registry.example.org", "registry.example.org:port", "--x.org"],
   ])
-    assert.throws(() => registryOf([given]), UsageError, given);
-  assert.throws(() => registryOf(["cloud"]), /remedy: docker\.io\/cloud, if Docker Hub is meant/);
-  assert.throws(() => registryOf([]), /one registry is needed/);
+    assert.throws(() => registryOf(given), UsageError, given);
+  assert.throws(() => registryOf("cloud"), /fix: docker\.io\/cloud, if you mean Docker Hub/);
 });
 
 test("Only on the loopback does a registry do without HTTPS by itself", () => {
@@ -97,23 +96,23 @@ test("What a registry refuses is said with its cause and a remedy", () => {
   for (const [message, expected] of [
     [
       `${ping}dial tcp: lookup registry.example.org: no such host`,
-      /does not answer: .*no such host\n.*check its name/,
+      /does not respond: .*no such host\n.*check its name/,
     ],
-    [`${ping}http: server gave HTTP response to HTTPS client`, /speaks plain HTTP: .*\n.*--insecure/],
+    [`${ping}http: server gave HTTP response to HTTPS client`, /uses plain HTTP: .*\n.*--insecure/],
     [
       `${ping}x509: certificate signed by unknown authority`,
       /not trusted: .*\n.*certs\.d\/registry\.example\.org\/ca/,
     ],
     [
       "reading manifest 1: unauthorized: authentication required",
-      /wants a log-in.*\n.*skopeo login registry/,
+      /requires valid credentials.*\n.*skopeo login registry/,
     ],
     [
       "writing blob: denied: permission_denied: write_package",
-      /refuses access: .*\n.*log in as a user who may/,
+      /denies access: .*\n.*log in as a user with access/,
     ],
     ["writing blob: name unknown: no such repository", /has no such repository/],
-    ["toomanyrequests: rate limit", /too many requests/],
+    ["toomanyrequests: rate limit", /is rate limiting requests/],
     ["something else", /^skopeo failed on registry\.example\.org\/cloud\/it:1: something else$/],
   ] as const)
     assert.match(said(message), expected);
@@ -148,16 +147,16 @@ test("Digests are asked for of what a registry has, and not of what the settings
 test("A stack whose images no registry has cannot record digests", async () => {
   await assert.rejects(
     run("images", "update", "--stack", "aio"),
-    /no registry has the images of the stack aio/,
+    /the images of stack "aio" are built locally/,
   );
 });
 
 test("Contents are those of images that are built here", async () => {
   await assert.rejects(
     run("images", "contents", "mariadb:11"),
-    /no image "mariadb:11".*did you mean "mariadb:11\.8"/,
+    /does not build an image "mariadb:11".*did you mean "mariadb:11\.8"/,
   );
-  await assert.rejects(run("images", "contents"), /one image is needed/);
+  await assert.rejects(run("images", "contents"), /missing required argument 'image'/);
 });
 
 const status = `Package: libssl3

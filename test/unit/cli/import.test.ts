@@ -73,14 +73,14 @@ test("Values become the settings of a stack: types by the catalogue, what is man
 test("The report says what became of each option, and shows no secret", async () => {
   const { out, err } = await importValues(chart, overrides);
   assert.doesNotMatch(out + err, /hidden/);
-  assert.match(err, /unknown[^]*\[DEFAULT\] enable_v1_api: there is no such option/);
-  assert.match(err, /wrong value[^]*\[DEFAULT\] image_size_cap: must be an integer/);
-  assert.match(err, /1 secret[^]*\[glance_store\] swift_password: put it into a Secret/);
-  assert.match(err, /set by the components[^]*\[keystone_authtoken\] auth_type, password/);
-  assert.match(err, /as this project has it[^]*\[database\] max_retries/);
-  assert.match(err, /by default[^]*\[DEFAULT\] show_multiple_locations/);
+  assert.match(err, /unknown[^]*\[DEFAULT\] enable_v1_api: this group has no such option/);
+  assert.match(err, /with an invalid value[^]*\[DEFAULT\] image_size_cap: must be an integer/);
+  assert.match(err, /1 secret[^]*\[glance_store\] swift_password: store it in a Secret/);
+  assert.match(err, /managed by this project[^]*\[keystone_authtoken\] auth_type, password/);
+  assert.match(err, /equal to this project's default[^]*\[database\] max_retries/);
+  assert.match(err, /the service's default[^]*\[DEFAULT\] show_multiple_locations/);
   assert.match(err, /oslo_messaging_notifications\] driver: instead of this project's "noop"/);
-  assert.match(err, /no options of the service, left out: conf.paste/);
+  assert.match(err, /not options of the service, skipped: conf.paste/);
 });
 
 test("Another release is part of the settings, --output takes them, --json both", async () => {
@@ -127,7 +127,7 @@ test("Neutron's parts go to their files; what is of a Python template is Python'
     "ml2_conf.ini": { ml2: { type_drivers: ["flat", "geneve"] } },
     "neutron_ovn_metadata_agent.ini": { DEFAULT: { metadata_workers: 3 } },
   });
-  assert.match(err, /left out: conf.plugins.taas/);
+  assert.match(err, /skipped: conf.plugins.taas/);
   const horizon = file(
     "horizon.yaml",
     "conf: { horizon: { local_settings: { config: { debug: 'True', endpoint_type: adminURL, raw: {} } } } }",
@@ -152,22 +152,19 @@ test("What the preview would refuse is left out, with the preview's words", asyn
     DEFAULT: { dns_domain: "example.org." },
   });
   assert.match(err, /3 refused by the preview[^]*\[nova\] endpoint_type: must be internal/);
-  assert.match(err, /\[nova\] region_name: must be that of genestack:region/);
-  assert.match(err, /driver: fills the queue notifications, which nobody reads without Ceilometer/);
+  assert.match(err, /\[nova\] region_name: must be the value of genestack:region/);
+  assert.match(err, /driver: fills the queue notifications, which has no consumer without Ceilometer/);
   // The list of stores and the section for logging in are this project's own, which know no group of that name.
   const login = file(
     "login.yaml",
     "conf: { nova: { neutron: { auth_section: elsewhere }, elsewhere: { username: nova, timeout: 5 } } }",
   );
-  assert.match(
-    (await importValues(login)).err,
-    /refused by the preview[^]*\[elsewhere\] .*: there is no such group/,
-  );
+  assert.match((await importValues(login)).err, /refused by the preview[^]*\[elsewhere\] .*: unknown group/);
   const own = file(
     "own.yaml",
     "conf: { neutron: { oslo_messaging_notifications: { driver: messagingv2, topics: billing } } }",
   );
-  assert.match((await importValues(own)).err, /2 taken over/);
+  assert.match((await importValues(own)).err, /2 imported/);
 });
 
 test("Backends whose list is the chart's are taken over with the list", async () => {
@@ -184,7 +181,7 @@ test("Backends whose list is the chart's are taken over with the list", async ()
     rbd1: { volume_driver: "cinder.volume.drivers.rbd.RBDDriver", rbd_pool: "disks" },
     slow: { volume_backend_name: "slow" },
   });
-  assert.match(err, /name them in genestack:cinder.backends as well/);
+  assert.match(err, /also declare them in genestack:cinder.backends/);
   const glance = file(
     "store.yaml",
     "storage: rbd",
@@ -230,7 +227,7 @@ test("All that values set is accounted for", async () => {
     "odd.yaml",
     "conf: { nova: { DEFAULT: { debug: true }, libvirt: 5 }, nova_ironic: text }",
   );
-  assert.match((await importValues(nova)).err, /left out: conf\.nova\.libvirt, conf\.nova_ironic/);
+  assert.match((await importValues(nova)).err, /skipped: conf\.nova\.libvirt, conf\.nova_ironic/);
 });
 
 test("Texts without quotes mean what they say", async () => {
@@ -244,21 +241,24 @@ test("Texts without quotes mean what they say", async () => {
   const { disks } = parse(out).config["genestack:cinder"].config["cinder.conf"];
   assert.deepEqual(disks, { iscsi_write_cache: "off", volume_backend_name: "0640" });
   const template = file("template.yaml", "conf: { nova: { DEFAULT: { debug: '{{ nova_debug }}' } } }");
-  assert.match((await importValues(template)).err, /debug: holds the template {{ nova_debug }}: render/);
+  assert.match((await importValues(template)).err, /debug: contains the template {{ nova_debug }}; render/);
 });
 
 test("To find nothing is an error", async () => {
-  await assert.rejects(importValues(file("empty.yaml")), /no options in .*empty\.yaml: conf: is neither/);
-  await assert.rejects(importValues(file("pod.yaml", "pod: {}"), "--service", "nova"), /no options in/);
+  await assert.rejects(
+    importValues(file("empty.yaml")),
+    /no options found in .*empty\.yaml: conf: is neither/,
+  );
+  await assert.rejects(importValues(file("pod.yaml", "pod: {}"), "--service", "nova"), /no options found in/);
   await assert.rejects(
     importValues(file("rootwrap.yaml", "conf: { rootwrap: text }"), "--service", "nova"),
-    /no option of nova in .*: there is nothing but conf\.rootwrap/,
+    /no options for nova found in .*: found only conf\.rootwrap/,
   );
-  await assert.rejects(importValues(chart, "--service", "nova"), /values of glance, not of nova/);
+  await assert.rejects(importValues(chart, "--service", "nova"), /values are for glance, not for nova/);
   const stack = file("Pulumi.x.yaml", "config: { 'genestack:nova': { config: {} } }");
-  await assert.rejects(importValues(stack), /is a stack file, .*\n {2}remedy: genestack config check/);
-  await assert.rejects(importValues(file("list.yaml", "- conf")), /holds no map/);
-  await assert.rejects(importValues(file("text.yaml", "conf: text")), /conf: is no map/);
+  await assert.rejects(importValues(stack), /is already a stack file.*\n {2}fix: genestack config check/);
+  await assert.rejects(importValues(file("list.yaml", "- conf")), /does not contain a YAML map/);
+  await assert.rejects(importValues(file("text.yaml", "conf: text")), /conf: is not a map/);
 });
 
 test("Rules on who may do what become policies, but for defaults and what the release does not know", async () => {
@@ -283,12 +283,12 @@ test("Rules on who may do what become policies, but for defaults and what the re
   assert.deepEqual(settingsIn(out).nova.policies, policies);
   assert.match(
     err,
-    /2 unknown[^]*policy\.yaml os_compute_api:os-cells: is no rule of nova[^]*policy\.yaml cells: /,
+    /2 unknown[^]*policy\.yaml os_compute_api:os-cells: is not a rule of nova[^]*policy\.yaml cells: /,
   );
   assert.match(
     err,
-    /1 wrong value[^]*policy\.yaml os_compute_api:os-flavor-manage:delete: a check is missing/,
+    /1 with an invalid value[^]*policy\.yaml os_compute_api:os-flavor-manage:delete: a check is missing/,
   );
-  assert.match(err, /by default[^]*policy\.yaml context_is_admin/);
+  assert.match(err, /the service's default[^]*policy\.yaml context_is_admin/);
   assert.doesNotMatch(err, /conf\.policy/);
 });

@@ -10,7 +10,7 @@ test("Help says what each command does to a node", async () => {
   for (const command of commands)
     assert.match(
       (await run("local", "node", command, "--help")).out,
-      new RegExp(`^usage: genestack local node ${command} N`),
+      new RegExp(`^Usage: genestack local node ${command} .*<node>`),
     );
 });
 
@@ -26,7 +26,7 @@ test("No command touches a cluster that is not the local one", async (t) => {
   for (const command of commands)
     await assert.rejects(
       run("local", "node", command, "1", ...(command === "slow" ? ["50"] : [])),
-      /KUBECONFIG names another one/,
+      /KUBECONFIG points to another one/,
       command,
     );
 });

@@ -24,23 +24,23 @@ test("The executable runs from anywhere and through a link, and its exit code te
     "incomplete_consumer_user_id",
   );
   assert.equal(explained.status, 0, explained.stderr);
-  assert.match(explained.stdout, /a text/);
+  assert.match(explained.stdout, /a string/);
   const wrong = call(script, "config", "explian");
   assert.equal(wrong.status, 2);
   assert.match(
     wrong.stderr,
-    /unknown command "explian", did you mean "explain"\?\n {2}remedy: genestack config --help/,
+    /unknown command 'explian', did you mean explain\?\n {2}fix: genestack config --help/,
   );
   assert.equal(call(script, "config", "explain", "placement.conf", "plcement").status, 1);
 });
 
 test("Help is there at every level", async () => {
-  assert.match((await run()).out, /config +configuration files/);
+  assert.match((await run()).out, /config +Look up, check and import/);
   assert.match((await run("config", "--help")).out, /explain[^]*diff[^]*check[^]*import/);
   for (const command of ["explain", "diff", "check", "import"])
     assert.match(
       (await run("config", command, "--help")).out,
-      new RegExp(`^usage: genestack config ${command} `),
+      new RegExp(`^Usage: genestack config ${command} `),
     );
 });
 
@@ -50,9 +50,9 @@ test("What was not called correctly names cause and remedy", async () => {
       run("config", ...args),
       (error) => error instanceof UsageError && message.test(error.message),
     );
-  await refused(/no file is named/, "explain");
+  await refused(/missing required argument 'file'/, "explain");
   await refused(
-    /unknown option --relese, did you mean "--release"/,
+    /unknown option '--relese', did you mean --release/,
     "explain",
     "nova.conf",
     "--relese",
@@ -60,7 +60,7 @@ test("What was not called correctly names cause and remedy", async () => {
   );
   await refused(/no service has a file "nva.conf", did you mean "nova.conf"/, "explain", "nva.conf");
   await refused(
-    /unknown service "nva", did you mean "nova"[^]*remedy: one of/,
+    /unknown service "nva", did you mean "nova"[^]*fix: one of/,
     "check",
     "x",
     "--service",
@@ -74,5 +74,5 @@ test("What was not called correctly names cause and remedy", async () => {
     "1999.1",
   );
   await refused(/neutron 2024.1 has no file "ml2.ini"/, "explain", "ml2.ini", "--service", "neutron");
-  await refused(/two releases and a service/, "diff", "2024.1", "nova");
+  await refused(/missing required argument 'service'/, "diff", "2024.1", "nova");
 });

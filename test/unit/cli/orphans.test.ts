@@ -164,7 +164,7 @@ test("A running restore, a cluster without a cloud and wrong arguments are refus
   await assert.rejects(run("orphans", "--remove", "--yes"), /A restore is running/);
   write("pods.json", JSON.stringify({ items: [] }));
   await assert.rejects(run("orphans"), /No cloud was found/);
-  await assert.rejects(run("orphans", "--remove", id(1)), /unexpected argument/);
+  await assert.rejects(run("orphans", "--remove", id(1)), /too many arguments/);
   await assert.rejects(run("orphans", "--yes"), /without --remove/);
   const error = context.mock.method(console, "error", () => {});
   await printOrphans();

@@ -42,7 +42,7 @@ test("A server that restarts says what clients notice, and for how long", () => 
   );
   assert.equal(
     told("RabbitmqCluster", "queue", { replicas: 3, image: "a" }, { image: "b" }),
-    "Restarts\n- queue: servers, one pod after the other; messages wait for up to 10 s\n\nImages\n- queue: a -> b",
+    "Restarts\n- queue: nodes, one pod at a time; messages wait for up to 10 s\n\nImages\n- queue: a -> b",
   );
 });
 
@@ -57,7 +57,7 @@ test("More memory for the database is a size", () => {
   const memory = (memory: string) => ({ resources: { requests: { memory } } });
   assert.match(
     told("MariaDB", "database", memory("4Gi"), memory("8Gi")),
-    /^Sizes\n- database, memory of each: 4Gi -> 8Gi$/m,
+    /^Sizes\n- database, memory per node: 4Gi -> 8Gi$/m,
   );
 });
 
@@ -77,6 +77,6 @@ test("A change of an encrypted setting is not told as none", (context) => {
   const encrypted = encryptedChanges(checkout("old"), checkout("new"), "base");
   assert.equal(
     textOf("base", consequencesOf({ changes: [], added: [], removed: [], encrypted })),
-    "Changed settings that are encrypted, and left out of this plan\n- genestack:imageRegistryLogin",
+    "Changed encrypted settings, which this plan does not cover\n- genestack:imageRegistryLogin",
   );
 });

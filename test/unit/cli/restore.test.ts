@@ -13,7 +13,7 @@ test("Backup runs the schedule's Job now, and list asks it for what there is", a
   assert.match(calls(), /"save","\/var\/lib\/backup","by hand"/);
   assert.match(calls(), /^kubectl delete --namespace openstack job.batch\/backup-by-hand-1/m);
   give("logs", `${JSON.stringify(point)}\n`);
-  assert.match((await run("backup", "list")).out, /^20261222T011500Z +7 MB in 2 databases, on schedule$/);
+  assert.match((await run("backup", "list")).out, /^20261222T011500Z +7 MB +2 +- +on schedule$/m);
   assert.match(
     calls(),
     /\{"template":\{"spec":\{"containers":\[\{"command":\["python","restore_points\.py","list"\]/,
@@ -46,7 +46,7 @@ test("Every Job is scheduled like the CronJob's, and other init containers are n
 test("What a failed Job says is the error", async () => {
   give("status", '{"status": {"conditions": [{"type": "Failed", "status": "True"}]}}');
   give("logs", "No space left on device\n");
-  await assert.rejects(run("backup"), /the Job has failed.*No space left on device/s);
+  await assert.rejects(run("backup"), /the Job failed.*No space left on device/s);
 });
 
 test("Restore sets what the cloud is to have, and updates the stack", async () => {
@@ -94,7 +94,7 @@ test("Restore goes to any moment of a log, and to its end when the latest is ask
   assert.deepEqual(await chosen(byHand.name), [byHand.name, byHand.name]);
   await assert.rejects(
     run("restore", "20261222T140301Z", "--yes"),
-    /closest earlier moment is 20261222T140300Z[^]*to begin the log, which ends at 20261222T140300Z/,
+    /closest earlier moment is 20261222T140300Z[^]*to begin the log, binary log until 20261222T140300Z/,
   );
 });
 
@@ -112,18 +112,21 @@ test("Where there is no cloud yet, it begins with the data", async () => {
   const { out } = await run("restore", "20261222T011500Z", "--yes");
   assert.match(out, /^Cluster "dfw" has no cloud yet\./);
   assert.match(calls(), /^pulumi stack init --no-select --stack base [^]*^pulumi up .*--stack base/m);
-  await assert.rejects(run("backup"), /no cloud that makes restore points\n +remedy: run `pulumi up`/);
+  await assert.rejects(run("backup"), /no cloud with backups\n +fix: check KUBECONFIG, or run `pulumi up`/);
 });
 
 test("Nothing is touched without a name that is right and a word of consent", async () => {
   const before = readFileSync(stackFile(), "utf8");
-  await assert.rejects(run("restore"), /not the name of a backup\n +remedy: genestack restore latest/);
+  await assert.rejects(
+    run("restore"),
+    /(not the name of a backup|no backup is named)\n +fix: genestack restore latest/,
+  );
   await assert.rejects(run("restore", "yesterday", "--yes"), /"yesterday" is not the name of a backup/);
   await assert.rejects(
     run("restore", "20250101T000000Z", "--yes"),
-    /no backup covers 20250101T000000Z\n +remedy: choose one of\n +20261222T011500Z/,
+    /no backup covers 20250101T000000Z\n +fix: choose one of\n +20261222T011500Z/,
   );
-  await assert.rejects(run("restore", "latest"), /stdin is not a terminal\n +remedy: pass --yes/);
+  await assert.rejects(run("restore", "latest"), /stdin is not a terminal\n +fix: pass --yes/);
   assert.doesNotMatch(calls(), /^pulumi (up|stack init)/m);
   assert.equal(readFileSync(stackFile(), "utf8"), before);
 });
@@ -133,7 +136,7 @@ test("Unreadable backups are listed as such and never chosen", async () => {
   giveLines(damaged, point);
   assert.match(
     (await run("backup", "list")).out,
-    /^20261223T011500Z {2}unreadable: encrypted with another key\n20261222/,
+    /^20261223T011500Z .* unreadable: encrypted with another key\n20261222/m,
   );
   await assert.rejects(
     run("restore", damaged.name, "--yes"),

@@ -89,7 +89,7 @@ for (const [name, jobs, version, expected] of [
 
 test("Data stays where the older release reads the same schema", async () => {
   afterUpgrade("succeeded", [job("glance", "2025.1", done)], { ...base, glance: { release: "2025.1" } });
-  assert.match((await run("rollback", "1", "--yes")).out, /data stays as it is/);
+  assert.match((await run("rollback", "1", "--yes")).out, /data is not changed/);
   assert.equal(restored(), undefined);
 });
 

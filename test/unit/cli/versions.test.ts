@@ -54,16 +54,16 @@ test("A service without pods is shown, an image that nobody declares, and a tag 
   ]);
   assert.deepEqual(found, {
     keystone: ["nodes have 2 different images under that name"],
-    glance: ["no pod of it runs"],
-    busybox: ["debug, container api, runs it, and the stack does not declare it"],
+    glance: ["no pod is running"],
+    busybox: ["debug, container api, runs this image, which the stack does not declare"],
   });
 });
 
 test("The report says how many are ready, and what gets no fixes", () => {
   const report = reportOf(componentsOf(settings, [container({ ready: false }), container(), glance]));
   assert.match(report, /^keystone +2024\.1 +over +a{12} +1\/2 /m);
-  assert.match(report, /^2 services are of releases that get no fixes any more/m);
-  assert.doesNotMatch(report, /Not as declared/);
+  assert.match(report, /^2 services run unmaintained releases/m);
+  assert.doesNotMatch(report, /Differences from the stack/);
 });
 
 test("Releases get fixes up to a day", () => {
@@ -100,6 +100,6 @@ test("A package's version is read from a pod, and what is not known is said", as
   assert.equal(await answered("echo HAProxy version 3.0.11-1+deb13u5 2026/11/18", proxy), "3.0.11");
   assert.equal(await answered("exit 1", unready), "no pod is ready");
   assert.equal(await answered("echo ls: No such file or directory >&2; exit 2"), "not in the image");
-  assert.equal(await answered("echo 'Error from server (Forbidden)' >&2; exit 1"), "not allowed to look");
-  assert.equal(await answered("echo error dialing backend >&2; exit 1"), "no answer");
+  assert.equal(await answered("echo 'Error from server (Forbidden)' >&2; exit 1"), "exec is forbidden");
+  assert.equal(await answered("echo error dialing backend >&2; exit 1"), "no response");
 });

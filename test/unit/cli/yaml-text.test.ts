@@ -39,9 +39,7 @@ test("Texts without quotes: as they are written, and as helm has them", () => {
 test("A key that stands twice is a warning, and the last one counts", () => {
   const { documents, warnings } = parseYaml("values.yaml", "a:\r\n  workers: 1\r\n  workers: 2\r\n");
   assert.deepEqual(documents[0]!.content, { a: { workers: 2 } });
-  assert.deepEqual(warnings, [
-    { line: 3, message: "workers stands twice in its map, and only the last one counts" },
-  ]);
+  assert.deepEqual(warnings, [{ line: 3, message: "duplicate key workers; only the last one counts" }]);
 });
 
 test("Line breaks of any system", () => {
@@ -74,7 +72,7 @@ test("A template is named as one, wherever it breaks YAML", () => {
   ])
     assert.throws(
       () => parseYaml("nova.yaml", `b: 1\n${line}\n`),
-      /nova\.yaml is a template: line 2 has \{.*\n {2}remedy: render it/,
+      /nova\.yaml is a template: line 2 contains \{.*\n {2}fix: render it/,
       line,
     );
   assert.deepEqual(parseYaml("nova.yaml", "a: '{{ b }}'\n").documents[0]!.content, { a: "{{ b }}" });
@@ -86,10 +84,10 @@ test("What is no YAML is named with its line, and shows nothing of the text", ()
       () => parseYaml("nova.yaml", text),
       (error) => error instanceof UserError && message.test(error.message) && !/hidden/.test(error.message),
     );
-  wrong("a:\n\tpassword: hidden\n", /no YAML: line 2: Tabs .*\n {2}remedy: indent with spaces/);
-  wrong("a:\u00A0b\nc: hidden\n", /no YAML: line 1: it has a no-break space/);
-  wrong("a: b\npassword: 'hidden\n", /no YAML: line [23]: Missing closing 'quote/);
-  wrong("a: *b\n", /no YAML: Unresolved alias .*: b/);
-  wrong("a: { <<: 5 }\n", /no YAML: Merge sources must be maps/);
-  wrong("a: b\n? [hidden]\n: c\n", /no YAML: line 2: a map or a list cannot be a key/);
+  wrong("a:\n\tpassword: hidden\n", /not valid YAML: line 2: Tabs .*\n {2}fix: indent with spaces/);
+  wrong("a:\u00A0b\nc: hidden\n", /not valid YAML: line 1: contains a no-break space/);
+  wrong("a: b\npassword: 'hidden\n", /not valid YAML: line [23]: Missing closing 'quote/);
+  wrong("a: *b\n", /not valid YAML: Unresolved alias .*: b/);
+  wrong("a: { <<: 5 }\n", /not valid YAML: Merge sources must be maps/);
+  wrong("a: b\n? [hidden]\n: c\n", /not valid YAML: line 2: a map or a list cannot be a key/);
 });

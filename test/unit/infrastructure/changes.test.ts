@@ -34,34 +34,54 @@ for (const [what, before, after, message] of [
     "one server to several",
     database(1),
     database(3),
-    /^MariaDB openstack\/it cannot .*one server cannot become 3 servers: .*remedy: set genestack:database.replicas to 1, or move/s,
+    /^this change of MariaDB openstack\/it is not possible.*cannot change from one MariaDB node to 3 MariaDB nodes: .*fix: set genestack:database.replicas to 1, or move/s,
   ],
-  ["several servers to one", database(3), database(1), /3 servers cannot become one server/],
+  [
+    "several servers to one",
+    database(3),
+    database(1),
+    /cannot change from 3 MariaDB nodes to one MariaDB node/,
+  ],
   [
     "smaller volumes of a database",
     database(1, "5Gi"),
     database(1, "1024Mi"),
-    /of 5Gi cannot become volumes of 1024Mi: .*\n.*remedy: set the size to 5Gi or more/,
+    /cannot resize volumes from 5Gi to 1024Mi: .*\n.*fix: set the size to 5Gi or more/,
   ],
-  ["smaller volumes of a queue", queue(1, "1Gi"), queue(1, "512Mi"), /of 1Gi cannot become volumes of 512Mi/],
-  ["a smaller claim", claim("10Gi"), claim("10G"), /PersistentVolumeClaim openstack\/it .*of 10Gi cannot/s],
-  ["fewer brokers", queue(3), queue(1), /3 brokers cannot become 1: .*\n.*genestack:queue.replicas to 3/],
+  [
+    "smaller volumes of a queue",
+    queue(1, "1Gi"),
+    queue(1, "512Mi"),
+    /cannot resize volumes from 1Gi to 512Mi/,
+  ],
+  [
+    "a smaller claim",
+    claim("10Gi"),
+    claim("10G"),
+    /PersistentVolumeClaim openstack\/it .*cannot resize volumes from 10Gi/s,
+  ],
+  [
+    "fewer brokers",
+    queue(3),
+    queue(1),
+    /cannot scale down from 3 to 1 RabbitMQ nodes: .*\n.*genestack:queue.replicas to 3/,
+  ],
   [
     "another StorageClass",
     database(1, "5Gi", "fast"),
     database(1, "5Gi", "slow"),
-    /the StorageClass fast cannot move to the StorageClass slow: .*\n.*genestack:storageClass to "fast"/,
+    /cannot move volumes from StorageClass fast to StorageClass slow: .*\n.*genestack:storageClass to "fast"/,
   ],
   ["a first StorageClass", queue(1), queue(1, "5Gi", "fast"), /genestack:storageClass to ""/],
 ] as const)
-  test(`is refused, with the remedy: ${what}`, () =>
+  test(`is refused, with the fix: ${what}`, () =>
     assert.throws(() => checkChange(before, after), { name: "UserError", message }));
 
 test("a volume whose StorageClass has no growth keeps its size", () => {
   const named = (object: KubeObject, name: string) => ({ ...object, metadata: { name } });
   const fixed = { "storage-database-0": "disks", "persistence-queue-server-0": "disks", images: "files" };
   for (const [name, sized, why] of [
-    ["database", (size: string) => database(3, size), /StorageClass disks does not let them grow/],
+    ["database", (size: string) => database(3, size), /StorageClass disks does not allow volume expansion/],
     ["queue", (size: string) => queue(3, size), /StorageClass disks/],
     ["images", claim, /StorageClass files/],
   ] as const) {
@@ -76,7 +96,7 @@ test("a volume whose StorageClass has no growth keeps its size", () => {
 test("all that is wrong with an object is said at once", () => {
   assert.throws(
     () => checkChange(database(3, "50Gi", "a"), database(1, "5Gi", "b")),
-    ({ message }: Error) => message.match(/remedy: /g)?.length === 3,
+    ({ message }: Error) => message.match(/fix: /g)?.length === 3,
   );
 });
 

@@ -194,7 +194,7 @@ for (const replicas of [2, 4, 0, -1, 1.5])
     await record((opts) => {
       assert.throws(() => new Database("mariadb", { ...args, replicas }, opts), {
         name: "UserError",
-        message: /Database "mariadb": replicas is .*\n  remedy: set 1 \(no redundancy\) or 3/,
+        message: /Database "mariadb": replicas is .*\n  fix: set 1 \(no redundancy\) or 3/,
       });
     });
   });

@@ -42,7 +42,7 @@ test("an image reference may have a port, a tag, a digest, or none", () => {
 test("a chart that was not fetched is refused with the command that fetches it", () => {
   assert.throws(() => vendoredChart("no-such-chart-1.0"), {
     name: "UserError",
-    message: "The chart charts/vendor/no-such-chart-1.0 is missing\n  remedy: run `make charts`",
+    message: "The chart charts/vendor/no-such-chart-1.0 is missing\n  fix: run `make charts`",
   });
 });
 
@@ -56,7 +56,7 @@ test("the RabbitMQ operators get no right on everything", () => {
 
 test("sizes are read in MiB, and a memory limit follows from the request", () => {
   assert.deepEqual([mebibytes("512Mi"), mebibytes("1.5Gi"), mebibytes("1Ti")], [512, 1536, 1048576]);
-  assert.throws(() => mebibytes("5GB"), /"5GB" is no size\n  remedy: /);
+  assert.throws(() => mebibytes("5GB"), /"5GB" is not a valid size\n  fix: /);
   assert.deepEqual(withDefaults({ requests: { memory: "2Gi" } }, { cpu: "100m", memory: "1Gi" }), {
     requests: { cpu: "100m", memory: "2Gi" },
     limits: { memory: "2Gi" },

@@ -129,7 +129,7 @@ for (const replicas of [2, 4, 0])
     await record((opts) => {
       assert.throws(() => new Queue("rabbitmq", { ...args, replicas }, opts), {
         name: "UserError",
-        message: /Queue "rabbitmq": replicas is .*\n  remedy: set 1 \(no redundancy\), 3 or 5/,
+        message: /Queue "rabbitmq": replicas is .*\n  fix: set 1 \(no redundancy\), 3 or 5/,
       });
     });
   });

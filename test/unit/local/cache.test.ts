@@ -60,7 +60,7 @@ test("A run that failed leaves nothing that the next one would take for whole", 
   };
   await assert.rejects(
     cached("other", "0123456789abcdef", "build other", fail),
-    /^UserError: build other: the disk is full[^]*remedy: free some space/,
+    /^UserError: build other: the disk is full[^]*fix: free some space/,
   );
   assert.deepEqual(
     readdirSync(join(home, "genestack")).filter((name) => name.startsWith("other")),

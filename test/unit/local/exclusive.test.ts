@@ -28,7 +28,7 @@ test("A second command of the same checkout is refused while the first runs", ()
     `exclusively("make up", () => exclusively("make down", async () => undefined)).catch((e) => { console.error(e.message); process.exit(7); });`,
   );
   assert.equal(status, 7);
-  assert.match(stderr, /`make up` is running in this checkout: process \d+\s+remedy:/);
+  assert.match(stderr, /`make up` is running in this checkout: process \d+\s+fix:/);
 });
 
 test("A command that was killed does not block the next", () => {

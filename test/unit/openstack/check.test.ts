@@ -104,10 +104,10 @@ test("the configuration that a program gives is checked, all of it at once", () 
   assert.throws(() => checkGiven(image, { release: "2024.1", config }, resource), {
     name: "UserError",
     message:
-      /^glance: the configuration has 3 mistakes: .*workrs.*workers = "x".*glance\.conf: there is no such/s,
+      /^glance: the configuration has 3 errors: .*workrs.*workers = "x".*glance\.conf: unknown configuration file/s,
   });
   const unchecked = { "glance-api.conf": { plugin: { password: "plain" } } };
-  assert.throws(() => checkGiven(image, { release: "2024.1", unchecked }, resource), /would be a secret/);
+  assert.throws(() => checkGiven(image, { release: "2024.1", unchecked }, resource), /is a secret/);
 });
 
 test("so are its policies", () => {
@@ -118,12 +118,13 @@ test("so are its policies", () => {
   };
   assert.throws(() => checkGiven(image, given, resource), {
     name: "UserError",
-    message: /^glance: the configuration has 3 mistakes: .*"admin" is no check.*did you mean "add_image"/s,
+    message:
+      /^glance: the configuration has 3 errors: .*"admin" is not a valid check.*did you mean "add_image"/s,
   });
   const file = { "policy.yaml": { add_image: "role:member" } };
   assert.throws(
     () => checkGiven(image, { release: "2024.1", config: file as unknown as Files }, resource),
-    /policy\.yaml: .* stand under policies/,
+    /policy\.yaml: .*set policies under policies/,
   );
 });
 
@@ -140,7 +141,7 @@ test("ConfigMaps are checked whoever wrote them, but for what is not to be check
   assert.doesNotThrow(() => check([configMap("[DEFAULT]\nworkers = 2\n[own]\na = 1\n")]));
   assert.throws(() => check([configMap("[DEFAULT]\nworkers = two\n[own]\nb = 1\n")]), {
     message:
-      /^glance: the configuration, as patched, has 2 mistakes: .*workers = "two".*\[own\]: there is no such group/s,
+      /^glance: the configuration, as patched, has 2 errors: .*workers = "two".*\[own\]: unknown group/s,
   });
 });
 

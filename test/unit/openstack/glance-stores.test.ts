@@ -46,7 +46,7 @@ test("direct_url is shown with Ceph unless a location contains credentials", () 
 
 test("Options that show locations are refused with an S3 store", () => {
   for (const option of ["show_image_direct_url", "show_multiple_locations"]) {
-    const refusal = new RegExp(`store "s3" contains .*remedy: remove ${option}`, "s");
+    const refusal = new RegExp(`store "s3" contains .*fix: remove ${option}`, "s");
     const config = defaults({ [option]: true }) as Args["config"];
     assert.throws(() => describe({ s3 }, { config }), refusal);
     for (const value of [true, "True", "yes", 1])

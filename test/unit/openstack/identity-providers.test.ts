@@ -97,7 +97,7 @@ test("without providers Keystone is as it was; where there were some, a Job disa
 });
 
 test("without the proxy anybody could say who they are, so that providers are refused", () => {
-  assert.throws(() => valuesOf({ staff }, { apacheImage: "apache" }), /HAProxy keeps.*\n {2}remedy: /s);
+  assert.throws(() => valuesOf({ staff }, { apacheImage: "apache" }), /HAProxy removes.*\n {2}fix: /s);
 });
 
 test("Apache reads clients' secrets as they are, whatever signs they have", () => {

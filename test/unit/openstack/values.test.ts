@@ -10,7 +10,7 @@ const read = (file: string) => readFileSync(join(project, file), "utf8");
 const least = { service: "nova", image: "nova:1" };
 
 test("the schema of the chart is what the types say", () => {
-  assert.equal(read(schemaFile), schemaText(), `${schemaFile} differs; remedy: make schema`);
+  assert.equal(read(schemaFile), schemaText(), `${schemaFile} differs; fix: make schema`);
 });
 
 test("the chart's own values leave out nothing but the service and its image", () => {

@@ -70,13 +70,13 @@ test("All that is missing is said at once, each with its remedy", async () => {
   assert.deepEqual(
     found.map(({ what }) => what),
     [
-      "the cluster runs Kubernetes 1.31, and 1.33 is the oldest that is supported",
-      "you are no administrator of the cluster, and cannot make definitions and roles",
+      "the cluster runs Kubernetes 1.31, but the oldest supported version is 1.33",
+      "you are not a cluster administrator, and cannot create CRDs and roles",
       "there is no default StorageClass",
-      "there is 1 node, and 3 servers of database and queue each need one of their own",
-      "no node has networks: none has the label openstack-network-node=enabled",
-      "no node runs servers: none has the label openstack-compute-node=enabled",
-      "the cluster has no metrics API, without which no service scales",
+      "there is 1 node, but the 3 replicas of MariaDB and RabbitMQ must run on different nodes",
+      "no node runs the OVN agents: none has the label openstack-network-node=enabled",
+      "no node is a compute node: none has the label openstack-compute-node=enabled",
+      "the cluster has no metrics API, which autoscaling needs",
     ],
   );
   for (const { remedy } of found) assert.ok(remedy.length > 10);
@@ -87,28 +87,28 @@ for (const [what, cluster, settings, expected, blocks] of [
     "a class that is not there",
     {},
     { storageClass: "fast" },
-    /^there is no StorageClass fast$/,
+    /^StorageClass fast does not exist$/,
     "a first update",
   ],
   [
     "a class without growth",
     { storageClasses: [storageClass("shared", { allowVolumeExpansion: undefined })] },
     {},
-    /^volumes of the StorageClass shared cannot grow$/,
+    /^StorageClass shared does not allow volume expansion$/,
     "nothing",
   ],
   [
     "a class for one node at a time, with images in files",
     { storageClasses: [storageClass("disks", { provisioner: "rook-ceph.rbd.csi.ceph.com" })] },
     {},
-    /^images need a volume that several nodes write to, and the StorageClass disks has none$/,
+    /^Glance needs a ReadWriteMany volume, which StorageClass disks does not support$/,
     "a first update",
   ],
   [
     "a compute group without nodes",
     {},
     { nova: { computeGroups: { pinned: { label: { processors: "pinned" } } } } },
-    /^no node is of the compute group pinned: none has the label openstack-compute-node=enabled and processors=pinned$/,
+    /^no node is in the compute group pinned: none has the label openstack-compute-node=enabled and processors=pinned$/,
     "nothing",
   ],
 ] as const)
@@ -129,7 +129,10 @@ test("In `aio` one node runs servers, for one node has their volumes", async () 
   };
   assert.deepEqual(await whats(["a"]), []);
   const [found, ...others] = await whats(["a", "b"]);
-  assert.match(found!.what, /^2 nodes run servers, and the volumes of genestack:cinder.backends.files are/);
+  assert.match(
+    found!.what,
+    /^there are 2 compute nodes, but the volumes of genestack:cinder.backends.files are/,
+  );
   assert.deepEqual([found!.blocks, others], ["every update", []]);
   assert.deepEqual(await whats(["a", "b"], { compute: { driver: "fake" } }), []);
   assert.deepEqual(await whats(["a", "b"], { compute: { driver: "libvirt", nodes: { name: "b" } } }), []);
@@ -160,10 +163,10 @@ test("A gateway needs the API, its class, and cert-manager for an issuer", async
   const issuer = named({ issuer: "letsencrypt" });
   const whats = async (cluster: Partial<Cluster>) =>
     (await findings(cluster, issuer)).map(({ what }) => what);
-  assert.match((await whats({}))[0]!, /the cluster has no Gateway API$/);
+  assert.match((await whats({}))[0]!, /the Gateway API is not installed$/);
   assert.deepEqual(await whats({ ...names, gatewayClasses: [] }), [
-    "there is no GatewayClass public",
-    "genestack:gateway.certificate.issuer needs cert-manager, which the cluster has not",
+    "GatewayClass public does not exist",
+    "genestack:gateway.certificate.issuer needs cert-manager, which is not installed",
   ]);
   assert.deepEqual(await whats({ ...names, apis: [...names.apis, "cert-manager.io"] }), []);
 });
@@ -173,7 +176,7 @@ test("cert-manager is not installed beside another one", async () => {
   assert.deepEqual(await runs(), []);
   assert.deepEqual(await runs("operators"), []);
   const [found, ...others] = await runs("cert-manager");
-  assert.match(found!.what, /^cert-manager runs already, in the namespace cert-manager/);
+  assert.match(found!.what, /^cert-manager already runs in the namespace cert-manager/);
   assert.deepEqual([found!.blocks, others], ["every update", []]);
 });
 
@@ -194,29 +197,29 @@ test("A certificate that nobody has given yet is named, with what an authority h
   const [found, ...others] = await findings({ ...names, pendingCertificates: pending }, named({ acme: {} }));
   assert.equal(
     found!.what,
-    "the certificate gateway-certificate is not there yet: identity.cloud.example.org: no such host",
+    "certificate gateway-certificate has not been issued yet: identity.cloud.example.org: no such host",
   );
-  assert.match(found!.remedy, /^lead \*\.cloud\.example\.org to the gateway/);
+  assert.match(found!.remedy, /^point the DNS record \*\.cloud\.example\.org at the gateway/);
   assert.deepEqual([found!.blocks, others], ["nothing", []]);
 });
 
 test("An authority of one's own is in its Secret", async () => {
   const ask = (secret?: string) => findings(names, named({ authority: { secret } }));
   assert.deepEqual(await ask(), []);
-  assert.match((await ask("corp-ca"))[0]!.what, /^no Secret corp-ca /);
+  assert.match((await ask("corp-ca"))[0]!.what, /has no Secret corp-ca /);
 });
 
 test("A certificate that is missing, has ended, or is for others is found", async (context) => {
   const whats = async (certificates: Cluster["certificates"]) =>
     (await findings({ ...names, certificates }, named({ secret: "tls" }))).map(({ what }) => what);
-  assert.match((await whats({}))[0]!, /^no Secret tls /);
+  assert.match((await whats({}))[0]!, /has no Secret tls /);
   assert.deepEqual(await whats({ tls: await selfSigned("DNS:*.cloud.example.org") }), []);
   assert.match((await whats({ tls: "none" }))[0]!, /cannot be read$/);
   const other = await selfSigned("DNS:*.other.example.org");
   context.mock.timers.enable({ apis: ["Date"], now: Date.now() + 3 * 86_400_000 });
   const [ended, others, ...more] = await whats({ tls: other });
-  assert.match(ended!, /has ended on /);
-  assert.match(others!, /is not for identity\.cloud\.example\.org, image\.cloud/);
+  assert.match(ended!, /expired on /);
+  assert.match(others!, /is not valid for identity\.cloud\.example\.org, image\.cloud/);
   assert.deepEqual(more, []);
 });
 
@@ -225,7 +228,7 @@ test("A bucket with restore points needs its Secret before any update", async ()
   const settings = { backup: { target: { type: "s3", ...bucket } } };
   const backupKeys = ["accessKey", "secretKey"];
   const [found, ...others] = await findings({ backupKeys }, settings);
-  assert.match(found!.what, /^restore points need encryptionKey in the Secret restore-points /);
+  assert.match(found!.what, /^backups need encryptionKey in the Secret openstack\/restore-points$/);
   assert.match(found!.remedy, /^kubectl create secret generic restore-points -n openstack /);
   assert.deepEqual([found!.blocks, others], ["every update", []]);
   assert.deepEqual(await findings({ backupKeys: [...backupKeys, "encryptionKey"] }, settings), []);
@@ -238,7 +241,7 @@ test("Tables of a newer release are a finding, unless older data takes their pla
   const neutron = migration("neutron", "2025.1");
   const [only, ...others] = await found({}, neutron);
   assert.deepEqual(others, []);
-  assert.match(only!.what, /^neutron is to be 2024\.1, .* are of 2025\.1$/);
+  assert.match(only!.what, /^neutron 2024\.1 cannot read .* migrated to 2025\.1$/);
   assert.equal(only!.blocks, "every update");
   // Keystone's are the same in both.
   assert.deepEqual(await found({}, migration("keystone", "2025.1"), migration("neutron", "2024.1")), []);
@@ -273,9 +276,9 @@ test("A release that cannot follow that of the tables is a finding, with the ste
   const [only, ...others] = await findings({ migrations: [ran("2024.1")] }, settings);
   assert.deepEqual(
     [only!.what, only!.blocks, others],
-    ["nova cannot go from 2024.1 to 2025.2 in one step", "every update", []],
+    ["nova cannot be upgraded from 2024.1 to 2025.2 in one step", "every update", []],
   );
-  assert.match(only!.remedy, /^run 2025\.1 first/);
+  assert.match(only!.remedy, /^upgrade to 2025\.1 first/);
   assert.deepEqual(await findings({ migrations: [ran("2025.1"), ran("2024.1")] }, settings), []);
 });
 

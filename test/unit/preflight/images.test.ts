@@ -103,7 +103,7 @@ test("A registry that lacks the image wins over the table", async () => {
   statusOf = (path) => (path.includes("/nova/") ? 404 : 200);
   const refusals = textsOf(await findings({}, []), "every update");
   assert.equal(refusals.length, 1);
-  assert.match(refusals[0]!, /^there is no image \S+\/nova:2024\.1-ubuntu_jammy/);
+  assert.match(refusals[0]!, /^image \S+\/nova:2024\.1-ubuntu_jammy was not found/);
 });
 
 test("A registry that does not say leaves the table's verdict", async () => {

@@ -51,14 +51,14 @@ test("Images that are there, by tag or digest, give no findings", async () => {
 
 test("An image that is not there is found", async () => {
   const { finding } = await askRegistry(`${host}/any:3.0`);
-  assert.equal(finding?.what, `there is no image ${host}/any:3.0`);
+  assert.equal(finding?.what, `image ${host}/any:3.0 was not found`);
   assert.equal(finding.blocks, "every update");
 });
 
 test("A log-in that is refused is found; without one, nodes may have their own", async () => {
   const image = `${host}/cloud/own:1.0`;
   const { finding } = await askRegistry(image, login("wrong"));
-  assert.equal(finding?.what, `the registry ${host} refuses the user puller for cloud/own`);
+  assert.equal(finding?.what, `registry ${host} denies user puller access to cloud/own`);
   assert.deepEqual(await askRegistry(image), {});
 });
 
@@ -72,7 +72,7 @@ test("A registry that does not answer is said once, and may be one for the nodes
     found.map(({ blocks }) => blocks),
     ["nothing"],
   );
-  assert.match(found[0]!.what, /does not answer from here \(.*ECONNREFUSED/);
+  assert.match(found[0]!.what, /is not reachable from this machine \(.*ECONNREFUSED/);
 });
 
 test("Names that only the nodes know are not asked for", async () => {

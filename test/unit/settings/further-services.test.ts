@@ -27,9 +27,9 @@ const octavia = { amphora: {} };
 
 const refused: [string, Partial<SettingsInput>, RegExp][] = [
   ["amphorae without an image", { octavia, imageRegistry: "" }, /no public registry.*images push/s],
-  ["amphorae that cannot boot", { octavia, nova: { compute: { driver: "fake" } } }, /servers that boot/],
-  ["a small management network", { octavia: { amphora: { subnet: "10.0.0.0/26" } } }, /\/24 or larger/],
-  ["a subnet by the address of a host", wired({ subnet: "10.1.0.1/24" }), /first address/],
+  ["amphorae that cannot boot", { octavia, nova: { compute: { driver: "fake" } } }, /needs real instances/],
+  ["a small management network", { octavia: { amphora: { subnet: "10.0.0.0/26" } } }, /\/24 or shorter/],
+  ["a subnet by the address of a host", wired({ subnet: "10.1.0.1/24" }), /an IPv4 network address/],
   ["a gateway in the pool", wired({ gateway: "10.1.0.10" }), /outside the pool/],
   ["a pool beyond the subnet", wired({ pool: { ...pool, end: "10.1.0.255" } }), /in its subnet/],
   ["an unknown physical network", wired({ physicalNetwork: "rack" }), /providerNetworks\.rack/],

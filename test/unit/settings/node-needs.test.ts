@@ -56,6 +56,6 @@ test("a machine that lacks something is refused with the choice, the reason and 
   await refuseUnmetNeeds(asked, has(true));
   await assert.rejects(
     refuseUnmetNeeds(asked, has(false)),
-    /genestack:neutron.datapath: system needs kernel module openvswitch, which is not here; remedy: set datapath: userspace/,
+    /genestack:neutron.datapath: system needs kernel module openvswitch, which is missing; fix: set datapath: userspace/,
   );
 });

@@ -66,17 +66,14 @@ test("Networks that cannot be are refused with what to write instead", () => {
       /physnet1\.vlans: is "200:100", must be a range .*100:200/,
     ],
     [provider({ bridge: "br-ex", vlans: "1:4095" }), /physnet1\.vlans: .*1:4094/],
-    [provider({ bridge: "br-ex", flat: false }), /physnet1: .* must be usable: give it vlans/],
-    [provider({ bridge: "br-ex" }, { two: { bridge: "br-ex" } }), /providerNetworks: .* a bridge each/],
+    [provider({ bridge: "br-ex", flat: false }), /physnet1: .* must be flat or have VLANs: set vlans/],
+    [provider({ bridge: "br-ex" }, { two: { bridge: "br-ex" } }), /providerNetworks: .* different bridges/],
     [
       refused({ neutron: { datapath: "kernel" } }),
       /neutron\.datapath: is "kernel", must be one of system, userspace/,
     ],
     [refused({ neutron: { gateways: { a: "1", b: "2" } } }), /neutron\.gateways: .* must be one label/],
-    [
-      refused({ neutron: { ovn: { servers: 2 } } }),
-      /neutron\.ovn\.servers: is 2, must be 1, or an odd number/,
-    ],
+    [refused({ neutron: { ovn: { servers: 2 } } }), /neutron\.ovn\.servers: is 2, must be an odd number/],
   ] as const)
     assert.match(said, expected);
 });
@@ -120,7 +117,7 @@ test("A domain that is no host name is refused", () => {
     "1.2.3",
     "",
   ])
-    assert.match(refused({ domain }), /genestack:domain: .*a host name/, domain);
+    assert.match(refused({ domain }), /genestack:domain: .*a lowercase hostname/, domain);
 });
 
 test("A service without what it needs says what to add", () => {
@@ -142,12 +139,12 @@ test("A patch in a shape that no patch has is refused", () => {
 
 test("All mistakes are reported at once", () => {
   const message = refused({ footprint: "big", domain: "no_host", cash: {} });
-  for (const part of ["3 mistakes", "genestack:footprint", "genestack:domain", "genestack:cash"])
+  for (const part of ["3 errors", "genestack:footprint", "genestack:domain", "genestack:cash"])
     assert.ok(message.includes(part), message);
 });
 
 test("Minimum and maximum of replicas must agree", () => {
-  assert.match(refused({ keystone: { replicas: { min: 4, max: 2 } } }), /min must not exceed max/);
+  assert.match(refused({ keystone: { replicas: { min: 4, max: 2 } } }), /min does not exceed max/);
 });
 
 test("Pulumi.yaml declares the keys of the schema, each with a description", () => {
@@ -184,7 +181,7 @@ test("The options of a service are checked for the release that it runs, with al
     "glance-api.conf": { DEFAULT: { workrs: 1 }, file: { filesystem_store_chunk_size: 65536 } },
   };
   const message = refused({ footprint: "big", glance: { config } });
-  for (const part of ["2 mistakes", "genestack:footprint", 'did you mean "workers"', "unchecked"])
+  for (const part of ["2 errors", "genestack:footprint", 'did you mean "workers"', "unchecked"])
     assert.ok(message.includes(part), message);
   assert.match(message, /genestack:glance\.config: glance-api\.conf \[DEFAULT\] workrs = 1/);
   assert.doesNotThrow(() =>
@@ -208,7 +205,7 @@ test("A backend of volumes says what its kind needs, and nothing else", () => {
   );
   assert.match(
     refused({ cinder: { backends: { Slow: nfs } } }),
-    /genestack:cinder\.backends\.Slow: .*small letters/,
+    /genestack:cinder\.backends\.Slow: .*lowercase letters/,
   );
   const settings = { ...good, "genestack:cinder": JSON.stringify({ backends: { slow: nfs } }) };
   assert.deepEqual(readSettings(settings).cinder.backends, { slow: nfs });
@@ -238,12 +235,12 @@ test("Any driver of Cinder's is a backend, whose options are checked and whose s
   assert.deepEqual(readSettings({ ...good, "genestack:cinder": right }).cinder.backends, { netapp });
   assert.match(
     wrong({ options: { ...options, netapp_logn: "x", netapp_password: "hush" } }),
-    /2 mistakes.*backends\.netapp\.options: .*netapp_logn.*netapp_password: would be a secret.*secretOptions/s,
+    /2 errors.*backends\.netapp\.options: .*netapp_logn.*netapp_password: is a secret.*secretOptions/s,
   );
   assert.doesNotMatch(wrong({ options: { ...options, netapp_password: "hush" } }), /hush/);
   assert.match(
     wrong({ options: { ...options, volume_backend_name: "x" } }),
-    /options\.volume_backend_name: .*left out/,
+    /options\.volume_backend_name: .*omitted/,
   );
   assert.match(wrong({ secret: undefined }), /backends\.netapp\.secret: is missing/);
   assert.match(wrong({ secretOptions: undefined }), /backends\.netapp\.secretOptions: is missing/);
@@ -276,7 +273,7 @@ test("What is not to be checked may be anything but a secret", () => {
   const secret = { "glance-api.conf": { plugin: { password: "plain" } } };
   assert.match(
     refused({ glance: { unchecked: secret } }),
-    /genestack:glance\.unchecked: glance-api\.conf \[plugin\] password: would be a secret/,
+    /genestack:glance\.unchecked: glance-api\.conf \[plugin\] password: is a secret/,
   );
 });
 
@@ -289,9 +286,12 @@ test("Policies are checked for the release that a service runs, with all other m
     footprint: "big",
     nova: { policies: { [`${create}d`]: "", [create]: "admin" } },
   });
-  for (const part of ["3 mistakes", "genestack:footprint", `did you mean "${create}"`])
+  for (const part of ["3 errors", "genestack:footprint", `did you mean "${create}"`])
     assert.ok(message.includes(part), message);
-  assert.match(message, /genestack:nova\.policies: policy\.yaml \S+:create = "admin": "admin" is no check/);
+  assert.match(
+    message,
+    /genestack:nova\.policies: policy\.yaml \S+:create = "admin": "admin" is not a valid check/,
+  );
   assert.match(
     refused({ skyline: { policies } }),
     /genestack:skyline\.policies: .* has no policies of its own/,
@@ -306,7 +306,7 @@ test("A file of policies among those of options is refused with where its rules 
   for (const key of ["config", "unchecked"])
     assert.match(
       refused({ nova: { [key]: { "policy.yaml": { "os_compute_api:servers:create": "role:member" } } } }),
-      /has a mistake: \n {2}- genestack:nova\.\w+\.policy\.yaml: .* stand under policies, beside config/,
+      /has an error: \n {2}- genestack:nova\.\w+\.policy\.yaml: .*set policies under policies, next to config/,
     );
 });
 
@@ -322,7 +322,7 @@ test("Domains of people in LDAP are checked against Keystone's options, and hold
     /domains\.corp\.ldap\.url: .*a URL such as ldaps:/,
   );
   const secret = domains({ ldap: { url, password: "hunter2" } });
-  assert.match(secret, /domains\.corp\.ldap\.password: .*name that under secret/);
+  assert.match(secret, /domains\.corp\.ldap\.password: .*set secret to its name/);
   assert.doesNotMatch(secret, /hunter2/);
   const database = { "keystone.conf": { identity: { domain_configurations_from_database: true } } };
   assert.match(
@@ -367,7 +367,7 @@ test("Identity providers are refused with what to write instead", () => {
     /mapping\.0\.local\.0\.usr: unknown key.*"user"/,
   );
   const twice = { type: "HTTP_OIDC_GROUPS", any_one_of: ["a"], whitelist: ["a"] };
-  assert.match(rule(twice), /mapping\.0\.remote\.0: .*one condition at most/);
+  assert.match(rule(twice), /mapping\.0\.remote\.0: .*at most one condition/);
   assert.match(
     refused({ keystone: { identityProviders: { credentials: staff } } }),
     new RegExp(`${key}\\.credentials: its name must be`),
@@ -379,16 +379,16 @@ test("Identity providers clash neither with each other nor with LDAP, and need K
   const identityProviders = { staff };
   assert.match(
     refused({ keystone: { identityProviders: { staff, partners: { ...staff, domain: "Staff" } } } }),
-    /identityProviders\.partners: its domain Staff is that of the identity provider staff; name another one/,
+    /identityProviders\.partners: its domain Staff is already used by the identity provider staff; set domain to another one/,
   );
   const domains = { staff: { ldap: { url: "ldap://ldap.example.org" } } };
   assert.match(
     refused({ keystone: { identityProviders, domains } }),
-    /identityProviders\.staff: its domain staff is that of people in LDAP/,
+    /identityProviders\.staff: its domain staff is already used by LDAP/,
   );
   assert.match(
     refused({ services: [], keystone: { identityProviders } }),
-    /identityProviders: nobody logs in without keystone/,
+    /identityProviders: need keystone/,
   );
   const config = { "keystone.conf": { auth: { methods: ["password", "token"] } } };
   assert.match(
@@ -408,10 +408,7 @@ test("The log-in to the registry of images is encrypted in the stack file, and n
     readSettings(config, (key) => key === "genestack:imageRegistryLogin").imageRegistryLogin,
     login,
   );
-  assert.throws(
-    () => readSettings(config, () => false),
-    /imageRegistryLogin: stands in plain text; .*--secret/,
-  );
+  assert.throws(() => readSettings(config, () => false), /imageRegistryLogin: is in plain text; .*--secret/);
   assert.deepEqual(
     readSettings({ ...good, "genestack:imageRegistryLogin": "{}" }, () => false).imageRegistryLogin,
     {},
@@ -423,7 +420,7 @@ test("The log-in to the registry of images is encrypted in the stack file, and n
     "[1]",
   ]) {
     const message = refused({ imageRegistryLogin: wrong });
-    assert.match(message, /imageRegistryLogin.*: is not a user's name and password/);
+    assert.match(message, /imageRegistryLogin.*: must have a username and a password/);
     assert.doesNotMatch(message, /s3cret/);
   }
 });

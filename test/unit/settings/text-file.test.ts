@@ -34,10 +34,10 @@ test("Another encoding is an error that says so, with the line and the remedy", 
   );
   assert.throws(
     () => read(latin1),
-    /file is no text in UTF-8: line 2 has other bytes\n {2}remedy: save it as UTF-8/,
+    /file is not UTF-8 text: line 2 has invalid bytes\n {2}fix: save it as UTF-8/,
   );
-  assert.throws(() => read(utf16), /zero bytes, as .* UTF-16 without a byte-order mark/);
-  assert.throws(() => read([0xff, 0xfe, 0x41]), /begins as UTF-16LE/);
+  assert.throws(() => read(utf16), /NUL bytes, like .* UTF-16 without a byte-order mark/);
+  assert.throws(() => read([0xff, 0xfe, 0x41]), /has a UTF-16LE byte-order mark/);
 });
 
 test("A file that is not there, or no file, is an error that says so", () => {

@@ -17,7 +17,7 @@ const nfs = { type: "nfs", shares: ["10.0.0.9:/a"] };
 
 test("volumes that are files of the cluster are refused where servers run on several nodes", () => {
   const trial = { cinder: { backends: { nfs, trial: { type: "files", size: "1Gi" } } } };
-  assert.throws(() => check(trial, "base"), /cinder\.backends\.trial: .*driver libvirt.*remedy: .*nfs/s);
+  assert.throws(() => check(trial, "base"), /cinder\.backends\.trial: .*driver libvirt.*fix: .*nfs/s);
   check(trial);
   check({ ...trial, nova: { compute: { driver: "fake" } } }, "base");
   check({ cinder: { backends: { nfs } } }, "base");
@@ -25,6 +25,6 @@ test("volumes that are files of the cluster are refused where servers run on sev
 
 test("a log-in without a registry is refused", () => {
   const imageRegistryLogin = { username: "puller", password: "s3cret" };
-  assert.throws(() => check({ imageRegistryLogin }), /remedy: set genestack:imageRegistry/);
+  assert.throws(() => check({ imageRegistryLogin }), /fix: set genestack:imageRegistry/);
   check({ imageRegistryLogin, imageRegistry: "registry.example.org" });
 });

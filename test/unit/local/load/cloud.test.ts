@@ -19,10 +19,7 @@ test("Load is for the address of the local cluster alone", () => {
 });
 
 test("A stack that is not deployed has no cloud", () => {
-  assert.throws(
-    () => localCloud("base", {}, []),
-    /the stack base has no cloud[^]*remedy: make up STACK=base/,
-  );
+  assert.throws(() => localCloud("base", {}, []), /the stack base has no cloud[^]*fix: make up STACK=base/);
 });
 
 test("Load is put on the services that were asked for, or on all that the cloud has", () => {
@@ -31,6 +28,6 @@ test("Load is put on the services that were asked for, or on all that the cloud 
   assert.deepEqual(chooseServices(["glance"], cloud), ["glance"]);
   assert.throws(
     () => chooseServices(["glance", "nova"], cloud),
-    /the cloud has no nova\n {2}remedy: SERVICES="keystone glance"/,
+    /the cloud has no nova\n {2}fix: SERVICES="keystone glance"/,
   );
 });

@@ -30,8 +30,8 @@ test("All mistakes are one error that names what is allowed", () => {
       for (const mistake of [
         "CLIENTS=0 is not a whole number from 1 to 500",
         "SECONDS=1.5 is not a whole number from 1 to 3600",
-        'there are no clients for "nutron", did you mean "neutron"?',
-        "remedy: make load CLIENTS=30",
+        'cannot generate load for "nutron", did you mean "neutron"?',
+        "fix: make load CLIENTS=30",
       ])
         assert.ok(error.message.includes(mistake), error.message);
       return true;

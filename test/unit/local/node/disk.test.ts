@@ -38,9 +38,9 @@ test("The machine's own disk is never filled", async () => {
 test("A refusal says whether the kernel or the cluster is the reason", () => {
   assert.match(
     withoutDisk(node, false).message,
-    /^this kernel .*CONFIG_BLK_DEV_LOOP.*\s+remedy: a kernel that has them, and make destroy/,
+    /^this kernel .*CONFIG_BLK_DEV_LOOP.*\s+fix: use a kernel with loop devices, and run make destroy/,
   );
-  assert.match(withoutDisk(node, true).message, /^genestack-1 has no disk.*\s+remedy: make destroy/);
+  assert.match(withoutDisk(node, true).message, /^genestack-1 has no disk.*\s+fix: make destroy/);
 });
 
 test("A disk is full until the file is gone that fills it, and no volume goes with it", () => {

@@ -8,17 +8,17 @@ test("A node is named by its number or by its name", () => {
   assert.equal(chooseNode(nodes, "2"), nodes[2]);
   assert.equal(chooseNode(nodes, "genestack-0"), nodes[0]);
   for (const wrong of ["3", "-1", "", "genestack", "1.0"])
-    assert.throws(() => chooseNode(nodes, wrong), /there is no node ".*"\s+remedy: 0, 1, 2/);
+    assert.throws(() => chooseNode(nodes, wrong), /node ".*" does not exist\s+fix: 0, 1, 2/);
 });
 
 test("The machine itself does not fail on purpose", () => {
-  assert.throws(() => chooseNode(nodesOf(1), "0"), /is this machine\s+remedy: .*make up NODES=3/);
+  assert.throws(() => chooseNode(nodesOf(1), "0"), /is this machine\s+fix: .*make up NODES=3/);
 });
 
 test("Nobody's cluster but the local one is touched", () => {
   assert.throws(
     () => refuseOtherClusters("/home/me/.kube/production"),
-    /KUBECONFIG names another one: \/home\/me/,
+    /KUBECONFIG points to another one: \/home\/me/,
   );
 });
 

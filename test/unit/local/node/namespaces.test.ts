@@ -33,7 +33,7 @@ test("A program of the one node is started as it is, and one of an isolated node
   ]);
   // None of this checkout runs.
   const never = { ...nodes[0]!, name: "genestack-none" };
-  assert.throws(() => onNode(never, "containerd", []), /genestack-none is not running\s+remedy: make up/);
+  assert.throws(() => onNode(never, "containerd", []), /genestack-none is not running\s+fix: make up/);
 });
 
 /** Devices and the kernel are the machine's in any case. */

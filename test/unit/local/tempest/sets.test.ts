@@ -49,9 +49,9 @@ test("What names no set is a regular expression of test names", () => {
 test("What is neither is an error that names what is allowed", () => {
   assert.throws(
     () => chooseSets(["compute_"], tests),
-    /did you mean "compute"\?\n {2}remedy: smoke, identity, image, /,
+    /did you mean "compute"\?\n {2}fix: smoke, identity, image, /,
   );
-  assert.throws(() => chooseSets(["a(b"], tests), /TESTS="a\(b": .*\n {2}remedy: smoke/);
+  assert.throws(() => chooseSets(["a(b"], tests), /TESTS="a\(b": .*\n {2}fix: smoke/);
 });
 
 test("A further service is tested where the cloud has it", () => {

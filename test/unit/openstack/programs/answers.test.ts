@@ -40,6 +40,6 @@ test("one that does not is restarted while the database is there, and only then"
     listening(broken(), (port) => listening(server, (other) => ask(port, other)));
   const { code, stderr } = await said(database());
   assert.equal(code, 1);
-  assert.equal(stderr.trim(), "no answer, although the database is there");
+  assert.equal(stderr.trim(), "no response, although the database is reachable");
   assert.equal((await said(silent())).code, 0);
 });

@@ -83,7 +83,7 @@ test("domains are made before Keystone reads their files, where they are missing
 test("an image without LDAP ends it before anything changes, with the remedy", { skip }, async () => {
   const { code, stdout, stderr } = await bootstrap(undefined, ["corp"], false);
   assert.deepEqual([code, stdout], [1, ""]);
-  assert.match(stderr, /^Keystone's image has no LDAP: .*\n {2}remedy: set genestack:keystone\.image/);
+  assert.match(stderr, /^Keystone's image has no LDAP: .*\n {2}fix: set genestack:keystone\.image/);
 });
 
 test(

@@ -66,12 +66,15 @@ test("what somebody has made by hand stays, and its name is refused", { skip }, 
   assert.deepEqual((await register(identity)).identity.changes, []);
   const { code, stderr, identity: after } = await register(identity, wanted("own"));
   assert.deepEqual([code, after.changes], [1, []]);
-  assert.match(stderr, /identity provider own that somebody has made.*\n {2}remedy: .*another name/);
+  assert.match(stderr, /identity provider own that this stack did not create.*\n {2}fix: rename/);
 });
 
 test("people cannot move to another domain", { skip }, async () => {
   const { identity } = await register(before, wanted("staff"));
   const { code, stderr, identity: after } = await register(identity, wanted("staff", "people"));
   assert.deepEqual([code, after.changes], [1, []]);
-  assert.match(stderr, /in the domain staff, and stay there\n {2}remedy: name staff instead of people/);
+  assert.match(
+    stderr,
+    /in the domain staff, and cannot be moved\n {2}fix: set domain to staff instead of people/,
+  );
 });

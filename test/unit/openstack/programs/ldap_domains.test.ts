@@ -50,7 +50,10 @@ test(
     for (const password of ["hunter\n2", "hunter\\$2"]) {
       const { code, stderr, text } = await complete({ password });
       assert.deepEqual([code, text], [1, undefined]);
-      assert.match(stderr, /corp\/password: Keystone reads no password with .*\n {2}remedy: set another one/);
+      assert.match(
+        stderr,
+        /corp\/password: Keystone cannot read a password with .*\n {2}fix: set another one/,
+      );
       assert.doesNotMatch(stderr, /hunter/);
     }
   },

@@ -41,7 +41,7 @@ const checked = (files: Record<string, string>, kind: string) =>
 test("a node without virtualisation is refused for kvm, and for nothing else", async () => {
   const [code, said] = await checked(good, "kvm");
   assert.equal(code, 1);
-  assert.match(said, /^the node has no use of .*\/dev\/kvm.*\n {2}remedy: .*compute\.virtType: qemu/);
+  assert.match(said, /^the node cannot use .*\/dev\/kvm.*\n {2}fix: .*compute\.virtType: qemu/);
   for (const kind of ["qemu", "auto"]) assert.deepEqual(await checked(good, kind), [0, ""]);
 });
 
@@ -76,7 +76,7 @@ test("a node with a libvirtd of its own is refused, whatever else begins like it
     assert.equal(code, 1);
     assert.match(
       said,
-      new RegExp(`^the node runs ${name}, .*\\n {2}remedy: .*systemctl disable --now ${name}\\.service`),
+      new RegExp(`^the node runs ${name}, .*\\n {2}fix: .*systemctl disable --now ${name}\\.service`),
     );
   }
   assert.deepEqual(await checked({ ...good, "/proc/7/comm": "libvirtd-watch\n" }, "qemu"), [0, ""]);

@@ -125,7 +125,7 @@ test("a Keystone that does not answer yet is waited for", { skip }, async () => 
 test("an administrator's password that is wrong ends it at once, with the remedy", { skip }, async () => {
   const { code, stderr, identity } = await register(fresh, { admin: "wrong" });
   assert.equal(code, 1);
-  assert.match(stderr, /^Keystone refuses user admin: .*401.*\n  remedy: give admin the password/);
+  assert.match(stderr, /^Keystone refuses user admin: .*401.*\n  fix: set admin's password/);
   assert.deepEqual([identity.logins, identity.changes], [1, []]);
 });
 

@@ -111,7 +111,7 @@ test("what was saved comes back, keys included", { skip }, async () => {
   const point = await save();
   server.data = { "kek.conf": btoa("another one"), more: btoa("since then") };
   const fetched = await fetchPoint("latest");
-  assert.deepEqual([fetched.code, fetched.stdout], [0, `${point}: is what was written\n`], fetched.stderr);
+  assert.deepEqual([fetched.code, fetched.stdout], [0, `${point}: verified\n`], fetched.stderr);
   assert.deepEqual(readFileSync(join(folders.work, "databases.sql.zst")), dump);
   const finished = await restorePoints(["finish", folders.work]);
   assert.equal(finished.code, 0, finished.stderr);
@@ -126,14 +126,11 @@ test("one service's data comes back with its own keys, and the others keep their
   assert.equal((await restorePoints(["finish", folders.work])).stdout, "");
   assert.deepEqual(server.data, { "kek.conf": btoa("a newer one") });
   const { stderr } = await restorePoints(["fetch", point, folders.work, "keystone", "barbican"]);
-  assert.match(stderr, /has no database of barbican\n {2}remedy: choose a newer one/);
+  assert.match(stderr, /has no database for barbican\n {2}fix: choose a newer one/);
 });
 
 test("the latest is not what was saved for the sake of a restore", { skip }, async () => {
-  assert.match(
-    (await fetchPoint("latest")).stderr,
-    /there is no restore point yet\n {2}remedy: genestack backup/,
-  );
+  assert.match((await fetchPoint("latest")).stderr, /there is no backup yet\n {2}fix: genestack backup/);
   const point = await save();
   writeFileSync(join(folders.work, "databases.tsv"), "keystone\t1024\n");
   const before = async () => {
@@ -143,12 +140,12 @@ test("the latest is not what was saved for the sake of a restore", { skip }, asy
   };
   writeFileSync(join(folders.work, "restores"), "20261221T011500Z\n");
   assert.equal((await before()).why, "before the restore of latest at 20261222T093000Z");
-  assert.equal((await fetchPoint("latest")).stdout, `${point}: is what was written\n`);
+  assert.equal((await fetchPoint("latest")).stdout, `${point}: verified\n`);
   // The setting stays, and the restore has ended.
   writeFileSync(join(folders.work, "restores"), "20261221T011500Z\nlatest at 20261222T093000Z\n");
   const { name, why } = await before();
   assert.equal(why, "before an update");
-  assert.equal((await fetchPoint("latest")).stdout, `${name}: is what was written\n`);
+  assert.equal((await fetchPoint("latest")).stdout, `${name}: verified\n`);
 });
 
 test("the commands of the manual read a backup, which says nothing without the key", { skip }, async () => {
@@ -169,7 +166,7 @@ test("an old backup under a later name is not taken for the latest", { skip }, a
   cpSync(join(folders.points, old), join(folders.points, "20991231T000000Z"), { recursive: true });
   const { code, stderr } = await fetchPoint("latest");
   assert.equal(code, 1);
-  assert.match(stderr, RegExp(`20991231T000000Z is damaged: .*\n  remedy: restore ${latest}`));
+  assert.match(stderr, RegExp(`20991231T000000Z is damaged: .*\n  fix: restore ${latest}`));
 });
 
 test("an image without gpg still takes backups, and says what it lacks", { skip }, async () => {
@@ -179,7 +176,7 @@ test("an image without gpg still takes backups, and says what it lacks", { skip 
   assert.match(saved.stderr, /fewer than 32 characters[^]*encrypting with OpenSSL/);
   assert.equal((await fetchPoint("latest")).code, 0);
   assert.deepEqual(readFileSync(join(folders.work, "databases.sql.zst")), dump);
-  assert.match((await fetchPoint(point, { withoutGpg: true })).stderr, /has no gpg\n {2}remedy: rebuild/);
+  assert.match((await fetchPoint(point, { withoutGpg: true })).stderr, /has no gpg\n {2}fix: rebuild/);
 });
 
 test(
@@ -253,10 +250,7 @@ test("a byte that is another one, or missing, is found wherever it is", { skip }
         const { code, stderr } = await fetchPoint(point);
         writeFileSync(file, good);
         assert.equal(code, 1);
-        assert.match(
-          stderr,
-          /is damaged: .* is not what was written\n {2}remedy: |encrypted with another key/,
-        );
+        assert.match(stderr, /is damaged: .* failed verification\n {2}fix: |encrypted with another key/);
       },
     ),
     { seed: 23, numRuns: 20 },
@@ -273,18 +267,15 @@ test("what this cloud cannot use is refused, with the way to use it", { skip }, 
   };
   await refused(
     { env: { BACKUP_KEY: "mine" } },
-    /with another key\n {2}remedy: put the key .* into the Secret backup-key/,
+    /with another key\n {2}fix: put its original key in the Secret backup-key/,
   );
-  await refused({ cloud: "other.example.org" }, /is of the cloud cloud\.example\.org, and this is other/);
+  await refused({ cloud: "other.example.org" }, /belongs to the cloud cloud\.example\.org, not to other/);
   const older = { keystone: "2023.2" };
-  await refused(
-    { releases: older },
-    /newer releases\n {2}remedy: set genestack:keystone\.release to 2024\.1/,
-  );
+  await refused({ releases: older }, /newer releases\n {2}fix: set genestack:keystone\.release to 2024\.1/);
   const newer = { keystone: "2025.1", nova: older.keystone };
   assert.equal((await fetchPoint(point, { releases: newer })).code, 0);
   const { stderr } = await fetchPoint("20200101T000000Z");
-  assert.match(stderr, new RegExp(`there is no restore point 2020.*\n  remedy: choose one of ${point}`));
+  assert.match(stderr, new RegExp(`backup 2020.* does not exist\n  fix: choose one of ${point}`));
 });
 
 test("old restore points go, but for the newest; so does what was never finished", { skip }, async () => {
@@ -319,10 +310,10 @@ test("a volume that is full or away is named with a way out, and keeps what it h
   const point = await save();
   const target = { path: "/dev/full" };
   for (const [options, reason] of [
-    [{ target }, /Not a directory: .*\n {2}remedy: check genestack:backup\.target/],
+    [{ target }, /Not a directory: .*\n {2}fix: check genestack:backup\.target/],
     [
       { target: { path: folders.points }, full: true },
-      /No space left .*\n {2}remedy: .* larger size; or keep fewer/,
+      /No space left .*\n {2}fix: .* larger size; or keep fewer/,
     ],
   ] as const) {
     writeFileSync(join(folders.work, "databases.tsv"), "keystone\t1024\n");
@@ -393,10 +384,7 @@ test("a log leads to any moment since its restore point", { skip }, async () => 
   assert.equal(await fetched(shortlyAfter), "changes 0 changes 1 ");
   assert.equal(await fetched(point), undefined);
   const later = await fetchPoint("20991231T000000Z");
-  assert.match(
-    later.stderr,
-    new RegExp(`there is no restore point 2099.*\n  remedy: choose one of ${point}`),
-  );
+  assert.match(later.stderr, new RegExp(`backup 2099.* does not exist\n  fix: choose one of ${point}`));
   const { stdout } = await restorePoints(["list"]);
   assert.equal(JSON.parse(stdout).until, timeOf(parts[2]!));
 });
@@ -408,7 +396,7 @@ test("a part of a log that is missing, or another one, is found", { skip }, asyn
   const refused = async (part: number) => {
     const { code, stderr } = await fetchPoint("latest");
     assert.equal(code, 1);
-    assert.match(stderr, new RegExp(`${point} is damaged: part ${part} of its log is not what was written`));
+    assert.match(stderr, new RegExp(`${point} is damaged: part ${part} of its log failed verification`));
   };
   const second = join(log, files[1]!);
   const good = readFileSync(second);
@@ -479,13 +467,13 @@ test("unreadable backups are listed as such, and hide no other", { skip }, async
     .map((line) => JSON.parse(line));
   assert.deepEqual([code, first.name, first.why], [0, good, "by hand"]);
   assert.deepEqual(others, [
-    { name: foreign, unreadable: `restore point ${foreign} was encrypted with another key` },
-    { name: cut, unreadable: `restore point ${cut} is damaged: point.json is not what was written` },
+    { name: foreign, unreadable: `backup ${foreign} was encrypted with another key` },
+    { name: cut, unreadable: `backup ${cut} is damaged: point.json failed verification` },
   ]);
   await save({ BACKUP_KEY: "another" });
   assert.match((await fetchPoint("latest")).stdout, RegExp(`^${good}`));
   writeFileSync(join(folders.points, await save(), "point.json"), "{");
-  assert.match((await fetchPoint("latest")).stderr, RegExp(`is damaged: .*\n  remedy: restore ${good}`));
+  assert.match((await fetchPoint("latest")).stderr, RegExp(`is damaged: .*\n  fix: restore ${good}`));
 });
 
 test("the backups of another domain are not offered", { skip }, async () => {
@@ -522,6 +510,6 @@ test(
 test("a cloud without databases has nothing to save", { skip }, async () => {
   writeFileSync(join(folders.work, "databases.tsv"), "");
   const { code, stdout } = await restorePoints(["save", folders.work, "before an update"]);
-  assert.deepEqual([code, stdout], [0, "there are no databases yet, and nothing to save\n"]);
+  assert.deepEqual([code, stdout], [0, "there are no databases to back up yet\n"]);
   assert.deepEqual(readdirSync(folders.points), []);
 });

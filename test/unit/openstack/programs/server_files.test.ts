@@ -113,8 +113,8 @@ test("what fails is said, and nothing beside the folder of servers is touched", 
   assert.equal(existsSync(join(there(), "none")), false);
   writeFileSync(join(folder, "secret"), "of the node");
   for (const path of [join(folder, "secret"), join(there(), "../secret"), there()])
-    await says(ssh("rm", "-rf", path), /not in the folder of servers/);
-  await says(scp(`127.0.0.1:${join(folder, "secret")}`, here()), /not in the folder of servers/);
+    await says(ssh("rm", "-rf", path), /not in the instances directory/);
+  await says(scp(`127.0.0.1:${join(folder, "secret")}`, here()), /not in the instances directory/);
   assert.equal(readFileSync(join(folder, "secret"), "utf8"), "of the node");
 });
 

@@ -17,7 +17,7 @@ test("A failed check stops an upgrade, and a warning does not", { skip }, async 
       const { code, stdout, stderr } = await check(running, status);
       assert.equal(stdout, "Result: Warning\n");
       assert.equal(code, status > 1 ? 1 : 0);
-      assert.equal(/not ready for 2025\.1.*remedy/.test(stderr), status > 1);
+      assert.equal(/not ready for 2025\.1.*fix: /.test(stderr), status > 1);
     }
 });
 

@@ -85,7 +85,7 @@ test("the type of a backend that is gone goes as well, and people's own stay", {
     [typeOf("rbd"), typeOf("nfs"), gold, elsewhere],
   );
   assert.deepEqual(types, { rbd: [true, "rbd"], gold: [true, "nfs"], tape: [true, "tape"] });
-  assert.match(lines.join("\n"), /^volume type gold: leads to backend nfs, which is gone/m);
+  assert.match(lines.join("\n"), /^volume type gold: uses the removed backend nfs/m);
 });
 
 test("a type with volumes is hidden until they are gone, or the backend is back", { skip }, async () => {

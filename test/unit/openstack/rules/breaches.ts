@@ -22,7 +22,7 @@ export const breaches: [Rule, (services: Drafts) => void, RegExp][] = [
   [
     quorumQueues,
     edit("rabbit_quorum_queue = true", "rabbit_quorum_queue = no", "glance"),
-    /^glance: glance-api\.conf \[oslo_messaging_rabbit\] rabbit_quorum_queue = "no": must be true.*\n {6}remedy: set it so under genestack:glance/,
+    /^glance: glance-api\.conf \[oslo_messaging_rabbit\] rabbit_quorum_queue = "no": must be true.*\n {6}fix: set that value under genestack:glance/,
   ],
   [
     quorumQueues,
@@ -32,7 +32,7 @@ export const breaches: [Rule, (services: Drafts) => void, RegExp][] = [
   [
     quorumQueues,
     edit("lock_path = /tmp", "", "nova"),
-    /nova\.conf \[oslo_concurrency\] lock_path: is not set, and must be a folder/,
+    /nova\.conf \[oslo_concurrency\] lock_path: is not set, and must be a directory/,
   ],
   [
     quorumQueues,
@@ -44,21 +44,21 @@ export const breaches: [Rule, (services: Drafts) => void, RegExp][] = [
     environment("glance", "OS_DEFAULT__TRANSPORT_URL", {
       text: "rabbit://glance:x@rabbit.example.org:5672/glance",
     }),
-    /OS_DEFAULT__TRANSPORT_URL: leads to rabbit\.example\.org:5672, and must lead to queue\.openstack\.svc:5672/,
+    /OS_DEFAULT__TRANSPORT_URL: points to rabbit\.example\.org:5672, but must point to queue\.openstack\.svc:5672/,
   ],
   [
     ownVhost,
     environment("glance", "OS_DEFAULT__TRANSPORT_URL", {
       text: "rabbit://nova:x@queue.openstack.svc/glance",
     }),
-    /logs in as nova, and must log in as glance/,
+    /connects as nova, but must connect as glance/,
   ],
   [
     ownVhost,
     environment("glance", "OS_DEFAULT__TRANSPORT_URL", {
       text: "rabbit://glance:x@queue.openstack.svc:5672/nova",
     }),
-    /uses the vhost nova, and must use glance, its own/,
+    /uses the vhost nova, but must use its own, glance/,
   ],
   [
     notifications,
@@ -130,17 +130,17 @@ export const breaches: [Rule, (services: Drafts) => void, RegExp][] = [
     environment("cinder", "OS_DATABASE__CONNECTION", {
       text: "mysql+pymysql://cinder:x@database.openstack.svc:3306/glance",
     }),
-    /^cinder: .*OS_DATABASE__CONNECTION: names the database glance, which is glance's/,
+    /^cinder: .*OS_DATABASE__CONNECTION: uses the database glance, which belongs to glance/,
   ],
   [
     ownDatabase,
     environment("cinder", "OS_DATABASE__CONNECTION", { text: "mysql+pymysql://cinder:x@elsewhere/cinder" }),
-    /leads to elsewhere, and must lead to database\.openstack\.svc/,
+    /points to elsewhere, but must point to database\.openstack\.svc/,
   ],
   [
     databaseConnections,
     edit("max_overflow = 1", "max_overflow = -1", "cinder"),
-    /^cinder: cinder\.conf \[database\] max_overflow = "-1": must be a limit/,
+    /^cinder: cinder\.conf \[database\] max_overflow = "-1": must be limited/,
   ],
   [
     databaseConnections,
@@ -160,7 +160,7 @@ export const breaches: [Rule, (services: Drafts) => void, RegExp][] = [
   [
     metadataSecret,
     environment("nova", "OS_NEUTRON__METADATA_PROXY_SHARED_SECRET", undefined),
-    /\[neutron\] metadata_proxy_shared_secret: must come from the Secret of Neutron's .*remedy: take it from nova-metadata\/password/s,
+    /\[neutron\] metadata_proxy_shared_secret: must come from the Secret of Neutron's .*fix: read it from nova-metadata\/password/s,
   ],
   [
     metadataSecret,
@@ -175,7 +175,7 @@ export const breaches: [Rule, (services: Drafts) => void, RegExp][] = [
   [
     octaviaProviders,
     edit("mechanism_drivers = ovn", "mechanism_drivers = openvswitch", "neutron", "ml2_conf.ini"),
-    /^neutron: ml2_conf\.ini \[ml2\] mechanism_drivers = "openvswitch": must have ovn/,
+    /^neutron: ml2_conf\.ini \[ml2\] mechanism_drivers = "openvswitch": must include ovn/,
   ],
   [
     octaviaProviders,
@@ -185,12 +185,12 @@ export const breaches: [Rule, (services: Drafts) => void, RegExp][] = [
   [
     octaviaProviders,
     edit("enabled_provider_agents = ovn", "", "octavia"),
-    /\[driver_agent\] enabled_provider_agents.*must have ovn/,
+    /\[driver_agent\] enabled_provider_agents.*must include ovn/,
   ],
   [
     octaviaProviders,
     (services) => delete services.nova,
-    /^octavia: octavia\.conf .* has amphora, whose load balancers are instances, but there is no nova/,
+    /^octavia: octavia\.conf .* includes amphora, which runs load balancers as instances, but the cloud has no nova/,
   ],
   [
     sameKeyManager,

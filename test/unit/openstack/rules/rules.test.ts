@@ -83,14 +83,14 @@ test("the sum of connections is said service by service, with what to change", (
   });
   assert.deepEqual(others, []);
   // 40 of seven APIs, 8 of nova-conductor, 2 of octavia-driver-agent, a Job of 2 each, the reserve of 20.
-  assert.match(said!, /together they may open 324 connections, and the database takes 200/);
+  assert.match(said!, /together they can open 324 connections, but max_connections is 200/);
   assert.match(
     said!,
     /nova 50: Deployment nova-api 10 pods x 2 processes x 2 connections; Deployment nova-conductor 2 pods x 2 processes x 2 connections; a Job 2/,
   );
   assert.match(
     said!,
-    /reserve 20\n.*raise genestack:database maxConnections to 324 or more.* of nova first/s,
+    /reserve 20\n.*raise genestack:database\.maxConnections to 324 or more.*starting with nova/s,
   );
 });
 
@@ -145,7 +145,7 @@ test("all broken rules are one error, in the order of the list", () => {
   assert.throws(() => checkRules(cloud(change)), {
     name: "UserError",
     message:
-      /^the services do not fit together, 2 rules are broken: \n {2}- queues are quorum queues:\n {4}- glance: .*\n {2}- keys of encrypted volumes/s,
+      /^the services' configurations conflict: 2 rules are violated: \n {2}- queues are quorum queues:\n {4}- glance: .*\n {2}- all services use the same key manager/s,
   });
 });
 

@@ -1,0 +1,61 @@
+import { exitCodes } from "../command";
+import type { CliCommand } from "./base";
+
+/** Commands that inspect a stack and change nothing. */
+export function addStackCommands(program: CliCommand): void {
+  program
+    .command("check")
+    .explain(
+      "Check that the cluster meets a stack's requirements",
+      "Reads the cluster and the image registries. `pulumi up` runs the same checks.",
+      "Exits with 1 if a requirement is not met.",
+    )
+    .stackOption()
+    .jsonOption()
+    .runs(async () => (await import("../check")).check);
+
+  program
+    .command("plan")
+    .explain(
+      "Summarize what `pulumi up` would do",
+      "Lists data that would be deleted, database migrations, restarts, and changed options, images and sizes.",
+    )
+    .stackOption()
+    .option(
+      "--against <commit>",
+      "Compare with another commit instead of the deployed stack; needs no access to the state",
+    )
+    .listOption("--policy-pack <dir>", "Fail if the plan violates this Pulumi policy pack")
+    .option("--exit-code", `Exit with ${exitCodes.changes.code} if there are changes`)
+    .option("--markdown", "Print a comment for a pull request")
+    .jsonOption()
+    .runs(async () => (await import("../plan")).plan);
+
+  program
+    .command("history")
+    .explain("List a stack's updates and what each changed", "The newest is first.")
+    .stackOption()
+    .option("--last <count>", "List only this many updates")
+    .jsonOption()
+    .runs(async () => (await import("../history")).history);
+
+  program
+    .command("versions")
+    .explain("Compare the running releases and images with a stack", "Exits with 1 if they differ.")
+    .stackOption()
+    .option("--packages", "Also read each component's package version from one pod; needs permission to exec")
+    .jsonOption()
+    .runs(async () => (await import("../versions")).versions);
+
+  program
+    .command("upgrade")
+    .explain(
+      "List the steps to a newer OpenStack release",
+      "Prints the stack file changes in order, each with its plan. Changes nothing, and needs no cluster.",
+    )
+    .argument("<release>", "The target release, such as 2025.1")
+    .stackOption()
+    .option("--no-plans", "List the steps without previewing them")
+    .jsonOption()
+    .runs(async () => (await import("../upgrade")).upgrade);
+}

@@ -1,0 +1,42 @@
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parse } from "yaml";
+import { project } from "../../local/paths";
+
+/** All Markdown files, from the project's root. */
+export const pages = execFileSync("git", ["ls-files", "*.md"], { cwd: project, encoding: "utf8" })
+  .trim()
+  .split("\n");
+
+export const textOf = (page: string) => readFileSync(join(project, page), "utf8");
+
+/** The fenced code blocks of a page, in order. */
+export function blocksOf(page: string) {
+  const text = textOf(page);
+  return [...text.matchAll(/^( *)```(\w*)\n([^]*?)^\1```/gm)].map(({ 2: language, 3: code, index }) => ({
+    place: `${page}:${text.slice(0, index).split("\n").length}`,
+    language: language!,
+    code: code!,
+  }));
+}
+
+/** Every YAML block of the manual, as the `config` of a stack file. */
+export const yamlExamples = () =>
+  pages
+    .flatMap(blocksOf)
+    .filter(({ language }) => language === "yaml")
+    .map(({ place, code }) => {
+      const content = parse(code);
+      return { place, config: (content.config ?? content) as Record<string, any> };
+    });
+
+/** Matches output that has these lines, one after the other. `...` stands for any text, and as a line for any lines. */
+export function outputPattern(expected: string): RegExp {
+  const lines = expected.trimEnd().split("\n");
+  const literal = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+  const patterns = lines.map((line) =>
+    line.trim() === "..." ? "(?:.*\\n)*?" : `${line.split("...").map(literal).join(".*")} *\\n`,
+  );
+  return new RegExp(`^${patterns.join("")}`, "m");
+}
