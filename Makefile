@@ -86,7 +86,7 @@ schema: node_modules/.ready ## write charts/openstack-service/values.schema.json
 	@npm run --silent schema
 
 reference: node_modules/.ready ## regenerate docs/reference, the JSON Schema of stack files, and the descriptions in Pulumi.yaml
-	@$(local) reference
+	@node --import tsx local/reference/main.ts
 
 check: node_modules/.ready ## types and formatting
 	@npx tsc --noEmit && npx prettier --check --log-level warn .

@@ -243,7 +243,8 @@ export class Cloud extends pulumi.ComponentResource {
           metadata: { name: priorityClassName },
         },
         // Above ordinary pods, which have 0, and far below Kubernetes' own, which begin at 2,000,000,000.
-        ...{ value: 1_000_000, description: "Infrastructure of the OpenStack services." },
+        value: 1_000_000,
+        description: "Infrastructure of the OpenStack services.",
       },
       { parent: this },
     );

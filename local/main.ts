@@ -9,7 +9,6 @@ import { destroy, distclean, down } from "./down";
 import { load } from "./load";
 import { loadOptions } from "./load/options";
 import { maximumNodes } from "./node/node";
-import { writeReference } from "./reference";
 import { interruptChildren } from "./run";
 import { status } from "./status";
 import { testCloud } from "./tempest";
@@ -18,7 +17,7 @@ import { prepareTools, up, type UpOptions } from "./up";
 
 const usage = `usage: node --import tsx local/main.ts COMMAND
   up [--stack aio|base] [--cluster local|current] [--nodes 1..${maximumNodes}] [--cluster-domain DOMAIN]
-  down | destroy | distclean | status | tools | charts | reference
+  down | destroy | distclean | status | tools | charts
   bench [--stack aio|base]
   test [lint|unit|services|golden|plugins|catalogue|conformance|e2e|clusters|drills|ha ...]
   test-all
@@ -34,7 +33,6 @@ const commands: Record<string, (args: string[]) => unknown> = {
   status,
   tools: () => prepareTools(),
   charts: vendorCharts,
-  reference: writeReference,
   test: (args) => test(args, process.env.TESTS?.match(/\S+/g) ?? [], minutesOf(process.env.MINUTES)),
   "test-all": () => testAll(process.env.PART || undefined, minutesOf(process.env.MINUTES)),
   tempest: (args) => testCloud(args.flatMap((arg) => arg.split(" ").filter(Boolean))),

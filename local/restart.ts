@@ -1,13 +1,16 @@
 import { run, type RunOptions } from "./run";
 
-/** Restarts workloads of the cloud, given as `kind/name`, all at once, and waits for their rollouts. */
+/**
+ * Restarts workloads of the cloud, given as `kind/name`, all at once, and waits for their rollouts.
+ *
+ * @param options.minutes how long each rollout may take
+ */
 export async function restartWorkloads(
   workloads: string[],
-  options: Pick<RunOptions, "env" | "signal"> = {},
+  { minutes = 15, ...options }: Pick<RunOptions, "env" | "signal"> & { minutes?: number } = {},
 ): Promise<void> {
   const rollout = (args: string[], timeout?: number): Promise<string> =>
     run("kubectl", ["rollout", ...args, "--namespace=openstack"], { ...options, timeout });
   if (workloads.length > 0) await rollout(["restart", ...workloads], 60);
-  // As long as an update waits for a DaemonSet.
-  for (const workload of workloads) await rollout(["status", workload, "--timeout=45m"]);
+  for (const workload of workloads) await rollout(["status", workload, `--timeout=${minutes}m`]);
 }

@@ -201,12 +201,12 @@ export async function updateStack(stack: Stack, isTrial = false): Promise<void> 
   if (withoutImage)
     throw new UserError(`pulumi up --stack ${stack.name} was stopped: a pod cannot pull its image`, {
       why: withoutImage,
-      remedy: "fix the image name, the registry or its credentials, and run make up again",
+      remedy: "correct the image name, the registry or its credentials, and run make up again",
     });
   const errors = errorsIn(result.stdout) || result.stderr.trim();
   throw new UserError(`pulumi up --stack ${stack.name} failed`, {
     why: `\n${errors}`,
-    remedy: `fix the cause and run make up again, which resumes this update; the full output is in ${log}`,
+    remedy: `resolve the cause and run make up again, which resumes this update; the full output is in ${log}`,
   });
 }
 

@@ -13,3 +13,9 @@ export function alignedTable(header: string[], rows: string[][], texts = 1): str
     )
     .join("\n");
 }
+
+export function markdownTable(header: string[], rows: string[][]): string {
+  const line = (cells: string[]): string =>
+    `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`;
+  return [header, header.map(() => "---"), ...rows].map(line).join("\n");
+}

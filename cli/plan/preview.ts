@@ -127,7 +127,7 @@ async function preview(
   const violations = /^Policies:\n[^]*\[mandatory\][^]*?(?=^\S)/m.exec(text)?.[0];
   throw new UserError(`pulumi preview --stack ${stack} failed`, {
     why: violations ?? (errorsIn(stdout) || stderr.trim()),
-    remedy: "fix the cause and run the command again; nothing was changed",
+    remedy: "resolve the cause and run the command again; nothing was changed",
   });
 }
 

@@ -85,7 +85,8 @@ async function restart(services: string[] | undefined, signal: AbortSignal): Pro
   ];
   const kinds = "statefulsets,daemonsets,deployments";
   const found = await kubectl(["get", kinds, `--selector=${labels.join()}`, "--output=name"]);
-  await restartWorkloads(found.split("\n").filter(Boolean), { signal });
+  // As long as an update waits for a DaemonSet.
+  await restartWorkloads(found.split("\n").filter(Boolean), { signal, minutes: 45 });
 }
 
 /** Runs Neutron's sync without ovn_repair.py, which starts it only when networks are missing. */

@@ -31,7 +31,7 @@ export async function checkPreviews(
   if (update.code !== 0)
     throw new UserError("the preview failed", {
       why: errorsIn(update.stdout) || update.stderr.trim(),
-      remedy: "fix the cause and run the command again; nothing was changed",
+      remedy: "resolve the cause and run the command again; nothing was changed",
     });
   if (pending === undefined) return;
   // For example a release that was lowered by hand, which the preflight accepts only together with a restore.

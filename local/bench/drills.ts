@@ -1,6 +1,7 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { state } from "../paths";
+import { markdownTable } from "../table";
 
 /** What a drill has shown; times are seconds after the act. */
 export interface DrillResult {
@@ -34,9 +35,8 @@ export const isApiClient = (name: string): boolean => !["writes", "publishes", "
 
 /** Results as the lines of a table in Markdown; the longest times without an answer are in seconds. */
 export function drillTable(results: DrillResult[]): string[] {
-  const row = (cells: string[]) => `| ${cells.join(" | ")} |`;
   const columns = ["failure", "noticed", "writes", "publishes", "APIs", "failed API calls", "lost"];
-  return [row(columns), row(columns.map(() => "---")), ...results.map((result) => row(cellsOf(result)))];
+  return markdownTable(columns, results.map(cellsOf)).split("\n");
 }
 
 function cellsOf({ title, detected, gaps, failed, lost }: DrillResult): string[] {

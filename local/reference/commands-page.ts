@@ -1,7 +1,7 @@
 import { exitCodes } from "../../cli/command";
 import { createProgram } from "../../cli/commands";
 import type { CliCommand } from "../../cli/commands/base";
-import { markdownTable } from "./markdown";
+import { markdownTable } from "../table";
 
 const introduction = `# Command reference
 

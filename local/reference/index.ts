@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseDocument } from "yaml";
 import { schema } from "../../settings/schema";
@@ -15,10 +15,6 @@ export const generatedFiles = (): Record<string, string> => ({
   "settings/stack.schema.json": `${JSON.stringify(stackSchema(), undefined, 1)}\n`,
   "Pulumi.yaml": describedProject(),
 });
-
-export function writeReference(): void {
-  for (const [path, text] of Object.entries(generatedFiles())) writeFileSync(join(project, path), text);
-}
 
 /** Pulumi.yaml with the description of each setting. */
 function describedProject(): string {

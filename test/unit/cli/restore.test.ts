@@ -117,10 +117,7 @@ test("Where there is no cloud yet, it begins with the data", async () => {
 
 test("Nothing is touched without a name that is right and a word of consent", async () => {
   const before = readFileSync(stackFile(), "utf8");
-  await assert.rejects(
-    run("restore"),
-    /(not the name of a backup|no backup is named)\n +fix: genestack restore latest/,
-  );
+  await assert.rejects(run("restore"), /no backup is named\n +fix: genestack restore latest/);
   await assert.rejects(run("restore", "yesterday", "--yes"), /"yesterday" is not the name of a backup/);
   await assert.rejects(
     run("restore", "20250101T000000Z", "--yes"),
@@ -136,7 +133,7 @@ test("Unreadable backups are listed as such and never chosen", async () => {
   giveLines(damaged, point);
   assert.match(
     (await run("backup", "list")).out,
-    /^20261223T011500Z .* unreadable: encrypted with another key\n20261222/m,
+    /^20261223T011500Z( +-){3} +unreadable: encrypted with another key\n20261222/m,
   );
   await assert.rejects(
     run("restore", damaged.name, "--yes"),
