@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { stringify } from "yaml";
 import { hashOf } from "../../local/cache";
 import { serviceNames } from "../../settings/schema";
-import { previewSteps, type Step } from "../support/preview";
+import { everything, previewSteps, type Step } from "../support/preview";
 
 /** What Pulumi prints for a value that only the deployment will know. */
 const unknown = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
@@ -28,23 +28,13 @@ for (const stack of ["aio", "base"])
     compare(stack, render(await previewSteps(stack)));
   });
 
-test("The optional services consist of what git says", async () => {
-  const steps = await previewSteps("base", {
-    "genestack:services": serviceNames,
-    // The published image of 2024.1 lacks libvirt-python.
-    "genestack:ceilometer": { release: "2025.1" },
-  });
+test("With all services and monitoring, both stacks consist of what git says", async () => {
+  const [aio, base] = await Promise.all([previewSteps("aio", everything), previewSteps("base", everything)]);
   const inBase = readdirSync(join(__dirname, "base"));
-  const files = new Map([...render(steps)].filter(([name]) => !inBase.includes(name)));
-  // A changed URN makes Pulumi delete the resource and create it again.
-  files.set(
-    "urns.txt",
-    steps
-      .map(({ urn }) => `${urn}\n`)
-      .sort()
-      .join(""),
-  );
-  compare("optional", files);
+  const isOptional = (file: string) =>
+    !inBase.includes(file) && serviceNames.some((service) => file === `${service}.yaml`);
+  const files = new Map([...render(base)].filter(([file]) => isOptional(file)));
+  compare("optional", files.set("urns-aio.txt", urnsOf(aio)).set("urns-base.txt", urnsOf(base)));
 });
 
 test("No password, key or token stands in a golden file", () => {
@@ -64,6 +54,16 @@ test("No password, key or token stands in a golden file", () => {
       assert.equal(/\w:\/\/\w*:[\w-]{16,}@/.exec(text)?.[0], undefined, `${stack}/${name}`);
     }
 });
+
+/** Every URN, with a hash of its inputs and options. A changed URN makes Pulumi delete the resource and create it again. */
+function urnsOf(steps: Step[]): string {
+  const lines = steps.map(({ urn, newState }) => {
+    const { inputs, retainOnDelete, ignoreChanges, dependencies = [] } = newState!;
+    const state = [inputs, retainOnDelete, ignoreChanges, [...dependencies].sort()];
+    return `${urn} ${hashOf({ texts: [JSON.stringify(state)] })}\n`;
+  });
+  return lines.sort().join("");
+}
 
 /** One file per component of the cloud: its resources in the order of their names. */
 function render(steps: Step[]): Map<string, string> {

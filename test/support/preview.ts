@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { parse, stringify } from "yaml";
 import { project } from "../../local/paths";
 import type { RunResult } from "../../local/run";
+import { serviceNames } from "../../settings/schema";
 import { inSandbox } from "./sandbox";
 
 export { project };
@@ -11,11 +12,26 @@ export { project };
 export interface Step {
   op: string;
   urn: string;
-  newState?: { type: string; parent?: string; inputs?: Record<string, any>; retainOnDelete?: boolean };
+  newState?: {
+    type: string;
+    parent?: string;
+    inputs?: Record<string, any>;
+    retainOnDelete?: boolean;
+    ignoreChanges?: string[];
+    dependencies?: string[];
+  };
 }
 
 /** Configuration beside that of the stack file: genestack:<key> -> value. */
 export type Overlay = Record<string, unknown>;
+
+/** All services, and monitoring. */
+export const everything: Overlay = {
+  "genestack:services": serviceNames,
+  "genestack:monitoring": { enabled: true },
+  // The published image of 2024.1 lacks libvirt-python.
+  "genestack:ceilometer": { release: "2025.1" },
+};
 
 /** Runs `pulumi preview` of a stack from nothing; the stack file is a copy, for a new stack writes into it. */
 export async function previewFromNothing(
