@@ -1,4 +1,4 @@
-import { UserError } from "../components/error";
+import { UserError } from "../lib/error";
 
 /** Wrong arguments or options. */
 export class UsageError extends UserError {}

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KubeObject } from "../components/chart/object";
-import { UserError } from "../components/error";
-import { attempt, run, type RunOptions } from "../local/run";
+import { UserError } from "../lib/error";
+import { attempt, run, type RunOptions } from "../lib/run";
 
 const namespace = "openstack";
 

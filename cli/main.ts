@@ -1,11 +1,12 @@
-import { messageOf, UserError } from "../components/error";
+import { messageOf, UserError } from "../lib/error";
 import { exitCodes, Interrupted, UsageError } from "./command";
 import { createProgram } from "./commands";
+import type { CliCommand } from "./commands/base";
 import { paint } from "./output";
 
-async function main(args: string[]): Promise<void> {
+export async function main(program: CliCommand): Promise<void> {
   try {
-    process.exitCode = await createProgram().run(args);
+    process.exitCode = await program.run(process.argv.slice(2));
   } catch (thrown) {
     const isBug = thrown instanceof Error && !(thrown instanceof UserError);
     console.error(`${paint("red", "error:", process.stderr)} ${isBug ? thrown.stack : messageOf(thrown)}`);
@@ -20,4 +21,4 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
   if (error.code !== "EPIPE") throw error;
   process.exit();
 });
-void main(process.argv.slice(2));
+if (require.main === module) void main(createProgram());

@@ -1,4 +1,4 @@
-import { messageOf } from "../components/error";
+import { messageOf } from "../lib/error";
 import { type JsonOption, UsageError } from "./command";
 import { type Findings, findOrphans, type Orphan } from "./orphans/find";
 import { printJson, withLogOnStderr, withProgress } from "./output";

@@ -1,5 +1,5 @@
-import { duration } from "../local/progress";
-import { alignedTable } from "../local/table";
+import { duration } from "../lib/progress";
+import { alignedTable } from "../lib/table";
 
 /* Results go to stdout; progress, warnings and errors go to stderr. */
 

@@ -1,10 +1,10 @@
-import { UserError } from "../components/error";
+import { UserError } from "../lib/error";
 import { type CronJob, findCronJob, JobFailed, type PodSpec, runJob } from "./jobs";
 import { withProgress } from "./output";
 
 /* Restore points are known to the pods that make them: what is asked about them here is asked in a Job like theirs. */
 
-/** What a restore point says of itself, see components/openstack/programs/restore_points.py. */
+/** What a restore point says of itself, see components/backup/scripts/restore_points.py. */
 export interface RestorePoint {
   /** The time at which it was made: 20261222T011500Z. */
   name: string;

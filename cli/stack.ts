@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { didYouMean } from "../components/nearest";
-import { project } from "../local/paths";
-import { attempt } from "../local/run";
+import { didYouMean } from "../lib/nearest";
+import { project } from "../lib/paths";
+import { attempt } from "../lib/run";
 import { UsageError } from "./command";
 
 /** The Pulumi project: the checkout, unless the current folder is another copy of it or this runs from a package. */

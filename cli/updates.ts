@@ -1,5 +1,5 @@
-import { UserError } from "../components/error";
-import { attempt, run } from "../local/run";
+import { UserError } from "../lib/error";
+import { attempt, run } from "../lib/run";
 
 /** A record of Pulumi's: `pulumi stack history --json`. */
 export interface PulumiUpdate {

@@ -14,22 +14,22 @@ import {
   RabbitmqOperators,
   refuseImpossibleChanges,
 } from "./infrastructure";
-import { createBackups } from "./backups";
+import { createBackups } from "./install/backups";
 import { bindCluster, checkMoved, type Target } from "./cluster/bind";
 import { cloudType } from "./cluster/deployed";
 import { guardDestroy } from "./cluster/destroy-guard";
 import { awaitDependencies } from "./cluster/dependencies";
-import { type Controllers, createControllers } from "./controllers";
-import { createGateway } from "./gateway";
-import { pullImages, pullSecret, pullSecretName } from "./image-pull-secret";
-import { createMonitoring } from "./monitoring/create";
-import { monitoringNamespace, type NamespaceName, namespaceObject } from "./namespace";
+import { type Controllers, createControllers } from "./install/controllers";
+import { createGateway } from "./install/gateway";
+import { pullImages, pullSecret, pullSecretName } from "./install/image-pull-secret";
+import { createMonitoring } from "./install/monitoring";
+import { monitoringNamespace, type NamespaceName, namespaceObject } from "./infrastructure/namespace";
 import { checkServices } from "./openstack";
-import { placePods } from "./place-pods";
+import { placePods } from "./install/place-pods";
 import { fixedVolumes, preflight } from "./preflight";
 import { warnOfBrokenRules } from "./production-rules";
-import { hasLog } from "./openstack/backups/target";
-import { createServices } from "./services";
+import { hasLog } from "./backup/target";
+import { createServices } from "./install/services";
 
 export interface CloudArgs {
   /** Those of a stack file, or `cloudSettings` of a program's own. */

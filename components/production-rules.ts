@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { describe, type KubeObject, podSpec } from "./chart/object";
-import { warn } from "./warn";
+import { warn } from "./chart/warn";
 
 /** What holds for each object of a cloud in production. The pack in policy/ enforces it. */
 export interface ProductionRule {

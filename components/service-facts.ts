@@ -1,6 +1,6 @@
 import type { Footprint } from "../settings/footprints";
 import type { Settings } from "../settings/schema";
-import type { GatewayCa } from "./openstack/gateway-ca";
+import type { GatewayCa } from "./service/gateway-ca";
 
 /* What one service needs to know about another, derived from the settings. */
 

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { hashOf } from "./cache";
-import { cache, project, state } from "./paths";
-import { run } from "./run";
-import { textOf } from "./text";
+import { hashOf } from "../lib/cache";
+import { cache, project, state } from "../lib/paths";
+import { run } from "../lib/run";
+import { textOf } from "../lib/text";
 
 /** Certificate of the authority that vouches for the cloud's names, where it is the cloud's own. Browsers can be given it. */
 export const authorityFile = join(state, "authority.crt");

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
-import { project } from "./paths";
-import { step } from "./progress";
-import { goModule } from "./tools/go";
+import { project } from "../lib/paths";
+import { step } from "../lib/progress";
+import { goModule } from "../images/tools/go";
 
 const vendor = join(project, "charts", "vendor");
 const mariadb = "25.10.4";
@@ -42,7 +42,7 @@ export async function vendorCharts(): Promise<void> {
 
 async function mariadbChart(chart: string, folder: string): Promise<void> {
   const module = await goModule(
-    "local/go/mariadb-operator",
+    "images/go/mariadb-operator",
     "github.com/mariadb-operator/mariadb-operator/v25",
   );
   copyWritable(join(module, "deploy", "charts", chart), folder);
@@ -54,7 +54,7 @@ async function rabbitmqCrds(folder: string): Promise<void> {
   const modules = [
     "github.com/rabbitmq/cluster-operator/v2",
     "github.com/rabbitmq/messaging-topology-operator",
-  ].map((path) => goModule("local/go/kubernetes", path));
+  ].map((path) => goModule("images/go/rabbitmq-operators", path));
   const folders = (await Promise.all(modules)).map((module) => join(module, "config", "crd", "bases"));
   writeCrdsChart(folder, { name: "rabbitmq-crds", version: rabbitmq }, folders);
 }
@@ -69,7 +69,7 @@ function writeCrdsChart(folder: string, chart: { name: string; version: string }
 }
 
 const envoyGatewayCharts = async () =>
-  join(await goModule("local/go/gateway", "github.com/envoyproxy/gateway"), "charts");
+  join(await goModule("images/go/gateway", "github.com/envoyproxy/gateway"), "charts");
 
 /** The release fills in versions and images; here it is done when the chart is rendered. */
 async function envoyGatewayChart(folder: string): Promise<void> {
@@ -85,7 +85,7 @@ async function gatewayCrds(folder: string): Promise<void> {
   rewriteChart(folder, { version: envoyGateway, appVersion: envoyGateway });
 }
 
-const certManagerModule = () => goModule("local/go/gateway", "github.com/cert-manager/cert-manager");
+const certManagerModule = () => goModule("images/go/gateway", "github.com/cert-manager/cert-manager");
 
 async function certManagerChart(folder: string): Promise<void> {
   copyWritable(join(await certManagerModule(), "deploy", "charts", "cert-manager"), folder);
@@ -98,7 +98,7 @@ async function certManagerCrds(folder: string): Promise<void> {
 }
 
 async function prometheusOperatorCrds(folder: string): Promise<void> {
-  const module = await goModule("local/go/monitoring", "github.com/prometheus-operator/prometheus-operator");
+  const module = await goModule("images/go/monitoring", "github.com/prometheus-operator/prometheus-operator");
   const chart = { name: "prometheus-operator-crds", version: prometheusOperator };
   writeCrdsChart(folder, chart, [join(module, "example", "prometheus-operator-crd")]);
 }

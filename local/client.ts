@@ -1,11 +1,11 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../components/error";
+import { UserError } from "../lib/error";
 import { versions } from "../releases/versions";
-import { cached, hashOf } from "./cache";
-import { installPackages, uvFile } from "./images/uv";
-import { requirements } from "./paths";
-import { run } from "./run";
+import { cached, hashOf } from "../lib/cache";
+import { installPackages, uvFile } from "../images/uv";
+import { requirements } from "../lib/paths";
+import { run } from "../lib/run";
 
 /** Services whose plugin of the command is not python-<service>client, or that need none. */
 const plugins: Record<string, string[]> = {

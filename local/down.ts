@@ -4,7 +4,7 @@ import { trust } from "./authorities";
 import { stateBackend } from "./environment";
 import { exclusively } from "./exclusive";
 import { deleteCluster, stopCluster } from "./node";
-import { cache, state } from "./paths";
+import { cache, state } from "../lib/paths";
 import { forgetSalts } from "./stack";
 
 /** Stops the local cluster and keeps its data. */

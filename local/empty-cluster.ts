@@ -1,7 +1,7 @@
 import { existsSync, renameSync } from "node:fs";
-import { UserError } from "../components/error";
+import { UserError } from "../lib/error";
 import { destroyCluster, down } from "./down";
-import { state } from "./paths";
+import { state } from "../lib/paths";
 import { forgetSalts } from "./stack";
 import { prepareTools } from "./up";
 

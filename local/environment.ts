@@ -1,12 +1,13 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../components/error";
+import { UserError } from "../lib/error";
+import { backendUrl } from "../lib/file-backend";
 import { trustVariables } from "./authorities";
 import { hostClient } from "./client";
 import { kubeconfig } from "./kubeconfig";
 import { clusterNodes, type Node } from "./node/node";
-import { bin, project, state } from "./paths";
+import { bin, project, state } from "../lib/paths";
 import { installPulumi } from "./pulumi";
 
 /** Where a stack is deployed: the cluster that this project starts, or the one that KUBECONFIG names. */
@@ -22,12 +23,6 @@ const passphrase = join(state, "passphrase");
 /** Folder of Pulumi's state. Two clusters never share one: objects of one would be looked for in the other. */
 export const stateBackend = (cluster: Cluster): string =>
   join(state, cluster === "local" ? "pulumi-state" : "pulumi-state-current");
-
-/**
- * URL of the state in a folder. Pulumi writes the whole state before and after every step; without a file of metadata
- * beside it, and the two checksums in that, each write takes a tenth less.
- */
-export const backendUrl = (folder: string): string => `file://${folder}?metadata=skip`;
 
 /** What pulumi, kubectl, helm, genestack and openstack need to work with a cluster, as environment variables. */
 export async function environment(

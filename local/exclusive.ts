@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { messageOf, UserError } from "../components/error";
-import { state } from "./paths";
-import { livingProcess, processId } from "./process-id";
+import { messageOf, UserError } from "../lib/error";
+import { state } from "../lib/paths";
+import { livingProcess, processId } from "../lib/process-id";
 
 const file = join(state, "running.json");
 

@@ -4,7 +4,7 @@ import type { Settings } from "../settings/schema";
 import { hostClient } from "./client";
 import { guestImage } from "./guest-image";
 import { virtualises } from "./node-features";
-import { run } from "./run";
+import { run } from "../lib/run";
 
 /** Whether the local cluster runs servers that boot: not the rows of the fake driver. */
 export const hasServers = (settings: Settings): boolean =>

@@ -5,7 +5,7 @@ import { addresses } from "../settings/addresses";
 import type { Settings } from "../settings/schema";
 import { readAuthority } from "./authorities";
 import { prepareFirstServer } from "./first-server";
-import { attempt, run } from "./run";
+import { attempt, run } from "../lib/run";
 
 /*
  * What users of a cloud wait for first, while it comes up. For `make bench`.

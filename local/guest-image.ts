@@ -1,9 +1,9 @@
 import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { cached, hashOf } from "./cache";
-import { aptOptions, sourcesOf } from "./images/debian";
-import { logs } from "./paths";
-import { run } from "./run";
+import { cached, hashOf } from "../lib/cache";
+import { aptOptions, sourcesOf } from "../images/debian";
+import { logs } from "../lib/paths";
+import { run } from "../lib/run";
 
 const sources = join(__dirname, "guest");
 

@@ -1,5 +1,5 @@
 import { setTimeout } from "node:timers/promises";
-import { attempt } from "./run";
+import { attempt } from "../lib/run";
 
 /** What a kubelet says of a container whose image it does not get. */
 const reasons = new Set(["ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"]);
@@ -18,7 +18,8 @@ export function watchImagePulls(
   const start = Date.now();
   const since = new Map<string, number>();
   const lastingFailure = async () => {
-    const get = ["get", "pods", "-A", "-o", "json"];
+    // A pod is Pending until all its containers exist. Decoding every pod in kubectl would slow the update down.
+    const get = ["get", "--raw", "/api/v1/pods?fieldSelector=status.phase=Pending"];
     const { code, stdout } = await attempt("kubectl", get, { env, timeout: 30 });
     const failed = code === 0 ? failedPulls(JSON.parse(stdout) as { items: Pod[] }, start) : [];
     for (const { pod } of failed) since.set(pod, since.get(pod) ?? Date.now());

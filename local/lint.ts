@@ -1,10 +1,10 @@
 import { join } from "node:path";
-import { UserError } from "../components/error";
-import { cached, hashOf } from "./cache";
-import { installPackages, uvFile } from "./images/uv";
-import { project } from "./paths";
-import { attempt } from "./run";
-import { buildGo, type GoProgram } from "./tools/go";
+import { UserError } from "../lib/error";
+import { cached, hashOf } from "../lib/cache";
+import { installPackages, uvFile } from "../images/uv";
+import { project } from "../lib/paths";
+import { attempt } from "../lib/run";
+import { buildGo, type GoProgram } from "../images/tools/go";
 
 /** Files that are older than the linters are left as they are. */
 const firstLinted = "8a40adffdeef8a60ce137df3340cccdf8e591bae";
@@ -19,13 +19,14 @@ const actionlint: GoProgram = {
 
 /** Lints the files that are newer than the linters, tests too, and checks the types of the whole source. */
 export async function lint(): Promise<string[]> {
-  const files = await filesSince("A");
+  const moved = await movedFiles();
   const changed = await filesSince("AM");
+  const files = (await filesSince("A")).filter((file) => !moved.has(file));
   const ending = (pattern: RegExp) => files.filter((file) => pattern.test(file));
   const python = await pythonLinters();
   // For a few lines on top of them, all of Kubernetes, cert-manager and the provider would be compiled a second time. The
   // last two only pin a version.
-  const unchecked = /^(local\/(go|pulumi\/kubernetes)|test\/support\/(acme|oldest-engine))\//;
+  const unchecked = /^(images\/go|local\/(go|pulumi\/kubernetes)|test\/support\/(acme|oldest-engine))\//;
   const modules = new Set(
     ending(/\.go$/)
       .filter((file) => !unchecked.test(file))
@@ -57,11 +58,23 @@ export async function lint(): Promise<string[]> {
 /** Files that were added (A) or modified (M) since the linters came. */
 async function filesSince(changes: string): Promise<string[]> {
   const range = [firstLinted, "--", ".", ":!test/golden/aio", ":!test/golden/base", ":!test/golden/optional"];
-  const { code, stdout, stderr } = await attempt(
-    "git",
-    ["diff", "--name-only", `--diff-filter=${changes}`, "--no-renames", ...range],
-    { cwd: project },
-  );
+  return git("diff", "--name-only", `--diff-filter=${changes}`, "--no-renames", ...range);
+}
+
+/** Today's paths of the files that are older than the linters. Each rename is found in its own commit, where the files are most alike. */
+async function movedFiles(): Promise<Set<string>> {
+  const paths = new Set(await git("ls-tree", "-r", "--name-only", firstLinted));
+  const renames = ["--name-status", "--find-renames", "--diff-filter=R", "-l0"];
+  const committed = await git("log", "--reverse", "--format=", ...renames, `${firstLinted}..`);
+  for (const line of [...committed, ...(await git("diff", ...renames, "HEAD"))]) {
+    const [, from, to] = line.split("\t");
+    if (paths.delete(from!)) paths.add(to!);
+  }
+  return paths;
+}
+
+async function git(...args: string[]): Promise<string[]> {
+  const { code, stdout, stderr } = await attempt("git", args, { cwd: project });
   if (code !== 0)
     throw new UserError("git cannot list the new files", {
       why: stderr.trim(),

@@ -1,8 +1,8 @@
 import { accessSync, constants, existsSync, readdirSync, readlinkSync } from "node:fs";
-import { UserError } from "../components/error";
+import { UserError } from "../lib/error";
 import type { Feature, NodeNeed } from "../settings/node-needs";
-import { attempt } from "./run";
-import { textOf } from "./text";
+import { attempt } from "../lib/run";
+import { textOf } from "../lib/text";
 
 /** Whether this machine has a feature; asking for a kernel module loads it, where there is one. */
 const checks: Record<Feature, () => boolean | Promise<boolean>> = {

@@ -1,16 +1,16 @@
 import { cpSync, rmSync } from "node:fs";
 import { extname, join } from "node:path";
-import { messageOf } from "../components/error";
+import { messageOf } from "../lib/error";
 import { vendorCharts } from "./charts";
-import { project } from "./paths";
-import { run } from "./run";
+import { project } from "../lib/paths";
+import { run } from "../lib/run";
 
 /*
  * Fills dist, which is what a package has of the project: its program as JavaScript with types, the charts, and all else as
  * it lies here. npm runs this when it packs, or installs from git, and not when it installs a checkout's packages.
  */
 
-const folders = ["charts", "cli", "components", "local", "releases", "settings"];
+const folders = ["charts", "cli", "components", "images", "lib", "releases", "settings"];
 
 /** Declarations that are written by hand or by programs: the compiler makes none of them. */
 const isCompiled = (file: string) => extname(file) === ".ts" && !file.endsWith(".d.ts");

@@ -1,54 +1,27 @@
-import { statfsSync, existsSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { connect } from "node:net";
 import { totalmem } from "node:os";
-import { dirname, join } from "node:path";
-import { UserError } from "../components/error";
+import { buildProblems, freeDisk, type Problem, refuseMachine } from "../images/machine";
 import { clusterIsThere } from "./node";
 import { network, type Node } from "./node/node";
 import { otherCheckout } from "./node/owner";
-import { cache, project } from "./paths";
-import { attempt } from "./run";
+import { cache, project } from "../lib/paths";
+import { attempt } from "../lib/run";
 import { toolsAreBuilt } from "./tools";
 
 const gibibyte = 2 ** 30;
-
-/** What a check found wrong, and what mends it. */
-interface Problem {
-  what: string;
-  remedy: string;
-}
 
 /**
  * Refuses a machine that cannot build the tools, or carry the local cluster's nodes where there are to be some, before
  * anything is changed; says all reasons at once.
  */
 export async function preflight(nodes: Node[]): Promise<void> {
-  const problems = [
-    ...system(),
-    ...(await tools()),
+  refuseMachine([
+    ...(await buildProblems(toolsAreBuilt())),
     ...room(nodes),
     ...(nodes.length > 0 ? forNodes(nodes) : []),
     ...(nodes.length > 0 && !clusterIsThere() && !otherCheckout() ? await addresses() : []),
-  ];
-  if (problems.length === 0) return;
-  throw new UserError("this machine does not meet the requirements", {
-    why: problems.map(({ what, remedy }) => `\n  - ${what}; ${remedy}`).join(""),
-  });
-}
-
-function system(): Problem[] {
-  const problems: Problem[] = [];
-  if (process.platform !== "linux" || process.arch !== "x64")
-    problems.push({
-      what: `this is ${process.platform} on ${process.arch}`,
-      remedy: "use Debian 12 on x86-64",
-    });
-  if (!existsSync("/usr/bin/apt-get"))
-    problems.push({
-      what: "apt is not installed",
-      remedy: "use Debian 12, or run Pulumi directly against your own cluster",
-    });
-  return problems;
+  ]);
 }
 
 function forNodes(nodes: Node[]): Problem[] {
@@ -71,31 +44,6 @@ function forNodes(nodes: Node[]): Problem[] {
   return problems;
 }
 
-async function tools(): Promise<Problem[]> {
-  const remedy = "install Go 1.26 or newer: https://go.dev/dl";
-  const found = await attempt("go", ["env", "GOVERSION"]).catch(() => undefined);
-  if (!found) return [{ what: "go is not on PATH", remedy }];
-  const minor = Number(/^go1\.(\d+)/.exec(found.stdout)?.[1]);
-  if (minor < 26) return [{ what: `Go is ${found.stdout.trim()}`, remedy }];
-  return toolsAreBuilt() ? [] : goProxy();
-}
-
-/** Asks for the smallest of the modules that are about to be built. */
-async function goProxy(): Promise<Problem[]> {
-  const probe = await attempt("go", ["mod", "download", "github.com/munnerz/goautoneg"], {
-    cwd: join(project, "local/go/kubernetes"),
-    timeout: 60,
-  });
-  if (probe.code === 0) return [];
-  const said = probe.stderr.trim().split("\n").pop();
-  return [
-    {
-      what: `the Go module proxy does not respond (${said})`,
-      remedy: "check the network and GOPROXY (go env GOPROXY)",
-    },
-  ];
-}
-
 /**
  * Free disk: for a first run most of it goes to the caches, afterwards it is for the cluster. Each further node has all
  * images.
@@ -103,23 +51,8 @@ async function goProxy(): Promise<Problem[]> {
 function room(nodes: Node[]): Problem[] {
   const first = !existsSync(cache);
   const further = nodes.slice(1).filter(({ folder }) => !existsSync(folder)).length;
-  const needs = [
-    { path: existing(cache), gib: first ? 12 : 2 },
-    { path: project, gib: (first ? 14 : 4) + 5 * further },
-  ];
-  return needs.flatMap(({ path, gib }) => {
-    const { bavail, bsize } = statfsSync(path);
-    const free = (bavail * bsize) / gibibyte;
-    if (free >= gib) return [];
-    return {
-      what: `${free.toFixed(1)} GiB of disk are free at ${path}, ${gib} are needed`,
-      remedy: "free some disk space",
-    };
-  });
+  return freeDisk(project, (first ? 14 : 4) + 5 * further);
 }
-
-/** The path, or the nearest folder above it that exists. */
-const existing = (path: string): string => (existsSync(path) ? path : existing(dirname(path)));
 
 async function addresses(): Promise<Problem[]> {
   const problems: Problem[] = [];

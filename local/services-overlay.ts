@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { state } from "./paths";
+import { state } from "../lib/paths";
 
 /** A folder for GENESTACK_OVERLAY, by which both stacks have these services. */
 export function servicesOverlay(services: string[]): string {

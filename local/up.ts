@@ -11,16 +11,16 @@ import { type Cluster, environment, kubeconfigOf, writeEnvironment } from "./env
 import { exclusively } from "./exclusive";
 import { hasFakeDriver, leaveFakeDriver, renewOpenvswitch } from "./fake-servers";
 import { hasServers, howServersRun, prepareFirstServer } from "./first-server";
-import { buildImages } from "./images";
+import { buildImages } from "../images";
 import { startCluster } from "./node";
 import { type ClusterOptions, keptOptions, optionsToStart } from "./node/cluster-options";
 import { leadNames } from "./node/names";
 import { leastNodes, type Node, nodeCount, nodesOf, nodesToStart } from "./node/node";
 import { refuseOwnLibvirt, refuseUnmetNeeds } from "./node-features";
-import { project } from "./paths";
+import { project } from "../lib/paths";
 import { preflight } from "./preflight";
-import { duration, step } from "./progress";
-import { run } from "./run";
+import { duration, step } from "../lib/progress";
+import { run } from "../lib/run";
 import { prepareStack, stackOutputs, stackSettings, updateStack } from "./stack";
 import { installTools } from "./tools";
 
@@ -36,7 +36,7 @@ export async function prepareTools(
   kubeconfigOf(cluster);
   await preflight(nodes);
   const packages = nodes.length > 0 ? "node" : "tools";
-  await run("sh", [`${project}/local/prerequisites.sh`, packages], { inherit: true });
+  await run("sh", [`${project}/lib/prerequisites.sh`, packages], { inherit: true });
   await installTools(nodes);
   await vendorCharts();
   const env = await environment(cluster, nodes.length > 0 ? nodes : undefined);

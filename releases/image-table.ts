@@ -6,7 +6,7 @@ import type { Component, Release } from "./versions";
  * - https://opendev.org/openstack/loci (playbooks/vars*.yaml, bindep.txt, pydep.txt), up to March 2026
  * - https://opendev.org/openstack/openstack-helm-images (zuul.d, bindep.txt, pydep.txt), up to June 2026
  * - https://github.com/rackerlabs/genestack-images (.github/workflows, ContainerFiles), up to July 2026
- * - local/images/definitions.ts and local/requirements, for the images that this project builds
+ * - images/definitions.ts and images/requirements, for the images that this project builds
  */
 
 /** Software that some settings need and some images lack. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { backupTarget } from "../components/openstack/backups/target";
+import { backupTarget } from "../components/backup/target";
 
 const schedule = z
   .string()

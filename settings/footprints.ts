@@ -1,4 +1,4 @@
-import type { Network } from "../components/openstack/neutron/network";
+import type { Network } from "../components/openstack/ovn/network";
 import type { VolumeBackend } from "../components/openstack/cinder/backends";
 import type { VolumeBackup } from "../components/openstack/cinder/backup";
 import type { Settings } from "./schema";
@@ -15,7 +15,7 @@ export interface Footprint {
   service: { min: number; max: number };
   /** Worker processes of each API pod. */
   workers: number;
-  /** What a container of a service asks for; default: see components/openstack/service-values.ts. */
+  /** What a container of a service asks for; default: see components/service/service-values.ts. */
   requests?: { cpu: string; memory: string };
   /** Percent of the requested CPU above which the autoscaler makes more pods. Default: 80. */
   autoscaleAt?: number;

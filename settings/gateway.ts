@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { patches } from "./patches";
+import { patches } from "../components/chart/patch-settings";
 
 /*
  * What genestack:gateway says of the way into the cloud, components/infrastructure/gateway.ts has the meanings; and

@@ -1,4 +1,4 @@
-import type { Configuration } from "../components/openstack/configuration";
+import type { Configuration } from "../components/service/configuration";
 import type { Software } from "../releases/image-table";
 import { computeOf, footprintOf } from "./footprints";
 import { releaseOf } from "./images";

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import { UserError } from "../components/error";
-import type { Network } from "../components/openstack/neutron/network";
+import { UserError } from "../lib/error";
+import type { Network } from "../components/openstack/ovn/network";
 import { usualNodes } from "../components/openstack/nova/compute";
 import { computeOf, type Footprint } from "./footprints";
 import type { Settings } from "./schema";

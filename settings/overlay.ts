@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { parse, type ScalarTag, type Tags } from "yaml";
-import { messageOf, UserError } from "../components/error";
+import { messageOf, UserError } from "../lib/error";
 import { readTextFile } from "./text-file";
 
 /**

@@ -1,6 +1,6 @@
 import type { z } from "zod";
-import { UserError } from "../components/error";
-import { didYouMean } from "../components/nearest";
+import { UserError } from "../lib/error";
+import { didYouMean } from "../lib/nearest";
 import {
   backendGroups,
   undeclaredBackends,

@@ -1,6 +1,6 @@
 import { isIPv4 } from "node:net";
 import { z } from "zod";
-import { isCidr } from "../components/cidr";
+import { isCidr } from "../lib/cidr";
 import { mebibytes } from "../components/infrastructure/resources";
 import { definitions } from "../components/openstack/ceilometer/definitions";
 import { volumeBackend } from "../components/openstack/cinder/backends";
@@ -12,15 +12,15 @@ import { identityProviders } from "../components/openstack/keystone/identity-pro
 import { ldapDomains } from "../components/openstack/keystone/ldap-domains";
 import { compute } from "../components/openstack/nova/compute";
 import { amphoraSettings } from "../components/openstack/octavia/amphora-settings";
-import type { OptionValue } from "../components/openstack/configuration";
+import type { OptionValue } from "../components/service/configuration";
 import { imageStore } from "../components/openstack/glance/stores";
-import { storageName } from "../components/openstack/storage";
+import { storageName } from "../components/service/storage";
 import { isPolicyFile } from "../releases/catalogue/policies";
-import { processors, size } from "../components/quantities";
+import { processors, size } from "../lib/quantities";
 import { backup, restore } from "./backup";
 import { gateway, internalTls } from "./gateway";
-import { network, nodeNetwork } from "./network";
-import { patches } from "./patches";
+import { network, nodeNetwork } from "../components/openstack/neutron/settings";
+import { patches } from "../components/chart/patch-settings";
 import { nodeRoles } from "./placement";
 
 /** Services that can be deployed, in install order, with the services that each of them needs. */

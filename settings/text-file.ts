@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { messageOf, UserError } from "../components/error";
+import { messageOf, UserError } from "../lib/error";
 
 /** A file that a person wrote, with whatever editor. */
 export interface TextFile {

@@ -1,5 +1,5 @@
 import { isIPv4 } from "node:net";
-import { UserError } from "../components/error";
+import { UserError } from "../lib/error";
 import type { Footprint } from "./footprints";
 import { amphoraImageOf, hasAmphorae } from "./images";
 import type { Settings } from "./schema";

@@ -14,7 +14,7 @@ jobs:
         with: { go-version: "1.26", cache: false }
       - uses: actions/setup-node@v5
         with: { node-version: "20" }
-      - run: npm ci && sh local/prerequisites.sh registry
+      - run: npm ci && sh lib/prerequisites.sh registry
       - run: echo "$TOKEN" | skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
         env: { TOKEN: "${{ secrets.GITHUB_TOKEN }}" }
       - run: cli/genestack images push "ghcr.io/$GITHUB_REPOSITORY_OWNER/genestack" --all

@@ -4,11 +4,14 @@ import { addBackupCommands } from "./backups";
 import { CliCommand } from "./base";
 import { addConfigCommands } from "./config";
 import { addImageCommands } from "./images";
-import { addLocalCommands } from "./local";
 import { addStackCommands } from "./stacks";
 
-/** The command tree. It keeps the parsed options, so each run needs a new one. */
-export function createProgram(): CliCommand {
+/**
+ * The command tree. It keeps the parsed options, so each run needs a new one.
+ *
+ * @param addCommands adds those that only a checkout has
+ */
+export function createProgram(addCommands?: (program: CliCommand) => void): CliCommand {
   const program = new CliCommand("genestack")
     .explain("Operate an OpenStack cloud on Kubernetes", "The cluster is the current context of KUBECONFIG.")
     .version(version, "-V, --version", "Show the version");
@@ -16,7 +19,7 @@ export function createProgram(): CliCommand {
   addBackupCommands(program);
   addConfigCommands(program);
   addImageCommands(program);
-  addLocalCommands(program);
+  addCommands?.(program);
   program
     .command("completion")
     .explain("Print a shell completion script", "To load it: source <(genestack completion bash)")

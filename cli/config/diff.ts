@@ -1,4 +1,4 @@
-import { didYouMean } from "../../components/nearest";
+import { didYouMean } from "../../lib/nearest";
 import type { ServiceOptions } from "../../releases/catalogue/catalogue";
 import { type JsonOption, UsageError } from "../command";
 import { printJson } from "../output";

@@ -1,5 +1,5 @@
-import { UserError } from "../../components/error";
-import { didYouMean } from "../../components/nearest";
+import { UserError } from "../../lib/error";
+import { didYouMean } from "../../lib/nearest";
 import { groupKey, optionKey, rangesOf } from "../../releases/catalogue/catalogue";
 import { environmentName, isSecret } from "../../releases/catalogue/secrets";
 import { explainOption } from "../../releases/catalogue/unknown";

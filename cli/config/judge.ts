@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import type { Configuration } from "../../components/openstack/configuration";
+import type { Configuration } from "../../components/service/configuration";
 import { groupKey } from "../../releases/catalogue/catalogue";
 import { checkSections, type FileCheck } from "../../releases/catalogue/check-file";
 import { explainGroup, explainOption } from "../../releases/catalogue/unknown";

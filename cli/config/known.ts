@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { didYouMean, nearest } from "../../components/nearest";
+import { didYouMean, nearest } from "../../lib/nearest";
 import { catalogue, type Catalogue, type ServiceOptions } from "../../releases/catalogue/catalogue";
 import { type Component, versions } from "../../releases/versions";
 import { UsageError } from "../command";

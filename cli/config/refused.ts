@@ -1,8 +1,8 @@
-import { type Configuration, mergeConfiguration } from "../../components/openstack/configuration";
-import type { CloudView } from "../../components/openstack/rules/cloud-view";
-import type { Broken } from "../../components/openstack/rules/rule";
-import { rules } from "../../components/openstack/rules/rules";
-import { viewConfiguration } from "../../components/openstack/rules/view-configuration";
+import { type Configuration, mergeConfiguration } from "../../components/service/configuration";
+import type { CloudView } from "../../components/service/rules/cloud-view";
+import type { Broken } from "../../components/service/rules/rule";
+import { rules } from "../../components/service/rules/rules";
+import { viewConfiguration } from "../../components/service/rules/view-configuration";
 import { groupKey } from "../../releases/catalogue/catalogue";
 import { checkConfiguration, errorsOf } from "../../releases/catalogue/check";
 import { policyFile } from "../../releases/catalogue/policies";
@@ -21,7 +21,7 @@ const cloud: Omit<CloudView, "services"> = {
 
 /**
  * Leaves out what the preview would refuse once it is in a stack: options that this project's own settings make wrong, and
- * those that break a rule of components/openstack/rules, as far as one service's configuration tells.
+ * those that break a rule of components/service/rules, as far as one service's configuration tells.
  */
 export async function leaveOutRefused(
   subject: Subject,

@@ -1,4 +1,4 @@
-import { UserError } from "../../components/error";
+import { UserError } from "../../lib/error";
 import { readTextFile } from "../../settings/text-file";
 import { components } from "./known";
 import { parseYaml, type YamlDocument, type YamlText } from "./yaml-text";

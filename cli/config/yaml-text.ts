@@ -1,5 +1,5 @@
 import { type Document, isCollection, LineCounter, parseAllDocuments, type Scalar, visit } from "yaml";
-import { messageOf, UserError } from "../../components/error";
+import { messageOf, UserError } from "../../lib/error";
 import { helmScalar } from "./helm-scalar";
 import { templateIn } from "./template";
 

@@ -1,10 +1,10 @@
 import { join } from "node:path";
-import { UserError } from "../../components/error";
-import { buildImages } from "../../local/images";
-import { registry } from "../../local/images/definitions";
-import { project } from "../../local/paths";
-import { preflight } from "../../local/preflight";
-import { run } from "../../local/run";
+import { UserError } from "../../lib/error";
+import { buildImages } from "../../images";
+import { registry } from "../../images/definitions";
+import { buildProblems, refuseMachine } from "../../images/machine";
+import { project } from "../../lib/paths";
+import { run } from "../../lib/run";
 import type { JsonOption, StackOption } from "../command";
 import { printJson, table, withLogOnStderr } from "../output";
 import { chooseStack } from "../stack";
@@ -34,10 +34,9 @@ export async function buildNamed(names: string[]): Promise<BuiltImage[]> {
   if (process.getuid?.() !== 0)
     throw new UserError("only root can build images", { remedy: "use sudo, or a root shell" });
   const references = names.map((name) => `${registry}/${name}`);
-  // The first one is the local cluster's.
-  const [, ...images] = await withLogOnStderr(async () => {
-    await preflight([]);
-    await run("sh", [join(project, "local/prerequisites.sh"), "images"]);
+  const images = await withLogOnStderr(async () => {
+    refuseMachine(await buildProblems());
+    await run("sh", [join(project, "lib/prerequisites.sh"), "images"]);
     return buildImages(references);
   });
   return images.map(({ reference, archive }) => ({ name: nameIn(registry, reference)!, archive }));

@@ -1,10 +1,10 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { UserError } from "../../components/error";
-import { layerOf } from "../../local/images/archive";
-import { attempt, run } from "../../local/run";
-import { textOf } from "../../local/text";
+import { UserError } from "../../lib/error";
+import { layerOf } from "../../images/archive";
+import { attempt, run } from "../../lib/run";
+import { textOf } from "../../lib/text";
 
 /** Software in an image. */
 export interface Package {

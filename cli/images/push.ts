@@ -1,4 +1,4 @@
-import { copyImage, installSkopeo, manifestOf } from "../../local/images/skopeo";
+import { copyImage, installSkopeo, manifestOf } from "../../images/skopeo";
 import { printJson, withLogOnStderr } from "../output";
 import { chooseStack, shortName } from "../stack";
 import { buildNamed, type BuiltImage } from "./build";

@@ -1,5 +1,5 @@
-import { imagesToBuild } from "../../local/images";
-import { debianImages, pause, programImages, registry } from "../../local/images/definitions";
+import { imagesToBuild } from "../../images";
+import { debianImages, programImages, registry } from "../../images/definitions";
 import { publishedAs } from "../../releases/images";
 import { imagesOf } from "../../settings/images";
 import { overlaid, overlayOf } from "../../settings/overlay";
@@ -51,7 +51,7 @@ export function nameIn(registry: string, reference: string): string | undefined 
   return registry !== "" && name.startsWith(`${registry}/`) ? name.slice(registry.length + 1) : undefined;
 }
 
-/** Names of all images that can be built, but for the one that only the local cluster needs. */
-export const buildable: string[] = [...programImages, ...debianImages]
-  .filter((image) => image !== pause)
-  .map(({ reference }) => nameIn(registry, reference)!);
+/** Names of all images that can be built. */
+export const buildable: string[] = [...programImages, ...debianImages].map(({ reference }) =>
+  nameIn(registry, reference)!,
+);

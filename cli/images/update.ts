@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../../components/error";
-import { registry } from "../../local/images/definitions";
-import { installSkopeo } from "../../local/images/skopeo";
-import { project } from "../../local/paths";
+import { UserError } from "../../lib/error";
+import { registry } from "../../images/definitions";
+import { installSkopeo } from "../../images/skopeo";
+import { project } from "../../lib/paths";
 import digestsFile from "../../releases/digests.json";
 import { imagesOf } from "../../settings/images";
 import { printJson, withLogOnStderr, withProgress } from "../output";

@@ -1,4 +1,4 @@
-import { messageOf, UserError } from "../../components/error";
+import { messageOf, UserError } from "../../lib/error";
 import {
   componentOf,
   exec,

@@ -1,7 +1,7 @@
-import { messageOf } from "../../components/error";
-import { environmentName } from "../../components/openstack/configuration";
-import { withOvnAddresses } from "../../components/openstack/neutron/ovn-client";
-import { python } from "../../components/openstack/program";
+import { messageOf } from "../../lib/error";
+import { environmentName } from "../../components/service/configuration";
+import { withOvnAddresses } from "../../components/openstack/ovn/ovn-client";
+import { python } from "../../components/service/program";
 import { withProgress } from "../output";
 import { exec, listPods, podsOf, readScript, runningPod } from "./pods";
 

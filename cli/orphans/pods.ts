@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../../components/error";
-import { python } from "../../components/openstack/program";
-import { run } from "../../local/run";
+import { UserError } from "../../lib/error";
+import { python } from "../../components/service/program";
+import { run } from "../../lib/run";
 
 export interface Pod {
   metadata: { name: string; labels: Record<string, string>; deletionTimestamp?: string };

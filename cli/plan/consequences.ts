@@ -1,6 +1,6 @@
 import { parse } from "yaml";
 import { describe, type KubeObject, podSpec } from "../../components/chart/object";
-import { UserError } from "../../components/error";
+import { UserError } from "../../lib/error";
 import { checkChange } from "../../components/infrastructure/changes";
 import { isIni, parseIni } from "../../releases/catalogue/ini";
 import { tablesOf } from "../../releases/tables";

@@ -2,9 +2,9 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { KubeObject } from "../../components/chart/object";
-import { UserError } from "../../components/error";
-import { backendUrl } from "../../local/environment";
-import { attempt, run } from "../../local/run";
+import { UserError } from "../../lib/error";
+import { backendUrl } from "../../lib/file-backend";
+import { attempt, run } from "../../lib/run";
 import { overlaid } from "../../settings/overlay";
 import { isEncrypted, readableConfig } from "../images/stack";
 import { type Difference, differenceOf, type StackObject } from "./changes";

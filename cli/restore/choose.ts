@@ -1,4 +1,4 @@
-import { UserError } from "../../components/error";
+import { UserError } from "../../lib/error";
 import { textOf } from "../backup";
 import { isReadable, type Listed, type RestorePoint } from "../restore-points";
 
@@ -21,7 +21,7 @@ export function chooseBackup(asked: string, listed: Listed[]): { backup: Restore
 
 const endOf = ({ name, until = name }: RestorePoint): string => until;
 
-/** Leaves out the data that a restore replaced; programs/restore_points.py writes the reasons. */
+/** Leaves out the data that a restore replaced; scripts/restore_points.py writes the reasons. */
 function latestOf(backups: RestorePoint[]): RestorePoint | undefined {
   const own = backups.filter(({ why }) => !why.startsWith("before the restore"));
   const last = own.map(endOf).sort().at(-1);

@@ -1,6 +1,6 @@
-import { messageOf, UserError } from "../../components/error";
-import { placeholder, type Restore, restoreName } from "../../components/openstack/backups/restore";
-import { restartWorkloads } from "../../local/restart";
+import { messageOf, UserError } from "../../lib/error";
+import { placeholder, type Restore, restoreName } from "../../components/backup/restore";
+import { restartWorkloads } from "../restart";
 import { Interrupted } from "../command";
 import { type CronJob, findCronJob, kubectl, runJob } from "../jobs";
 import { listPods, refuseRunningRestore } from "../orphans/pods";

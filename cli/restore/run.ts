@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { UserError } from "../../components/error";
+import { UserError } from "../../lib/error";
 import { pointName, restorable } from "../../settings/backup";
 import { textOf } from "../backup";
 import { UsageError } from "../command";

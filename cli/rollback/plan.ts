@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubeObject } from "../../components/chart/object";
-import { UserError } from "../../components/error";
+import { UserError } from "../../lib/error";
 import { migrationsOf, releaseOfJob, serviceOfJob } from "../../components/preflight/tables";
 import { tablesOf } from "../../releases/tables";
 import type { RestorePoint } from "../restore-points";

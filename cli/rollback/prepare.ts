@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { KubeObject } from "../../components/chart/object";
-import { UserError } from "../../components/error";
-import { attempt, type RunResult } from "../../local/run";
+import { UserError } from "../../lib/error";
+import { attempt, type RunResult } from "../../lib/run";
 import { releaseOf } from "../../settings/images";
 import { textOf } from "../backup";
 import { linesOf, minuteOf } from "../history";

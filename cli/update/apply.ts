@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import { UserError } from "../../components/error";
-import { attempt, type RunOptions, type RunResult } from "../../local/run";
+import { UserError } from "../../lib/error";
+import { attempt, type RunOptions, type RunResult } from "../../lib/run";
 import { Interrupted } from "../command";
 import { stackFolder } from "../stack";
 import { interruptible } from "./interrupt";

@@ -1,4 +1,4 @@
-import { interruptChildren } from "../../local/run";
+import { interruptChildren } from "../../lib/run";
 import { Interrupted } from "../command";
 
 const signals = ["SIGINT", "SIGTERM"] as const;

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { parse as parseYaml } from "yaml";
-import { UserError } from "../../components/error";
-import { run } from "../../local/run";
+import { UserError } from "../../lib/error";
+import { run } from "../../lib/run";
 import { stackFolder } from "../stack";
 import { ask, requireTerminal } from "./prompt";
 import type { Target } from "./target";

@@ -1,5 +1,5 @@
-import { UserError } from "../../components/error";
-import type { RunResult } from "../../local/run";
+import { UserError } from "../../lib/error";
+import type { RunResult } from "../../lib/run";
 import { errorsIn } from "../plan/preview";
 import { restoreSetting, withDraft, withSetting } from "./stack-file";
 

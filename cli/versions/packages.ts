@@ -1,4 +1,4 @@
-import { attempt } from "../../local/run";
+import { attempt } from "../../lib/run";
 import type { Component } from "./components";
 
 /** A command in a container, and where its output has the version. */

@@ -1,6 +1,6 @@
-import { UserError } from "../../components/error";
-import { namespacesOf } from "../../components/namespace";
-import { run } from "../../local/run";
+import { UserError } from "../../lib/error";
+import { namespacesOf } from "../../components/infrastructure/namespace";
+import { run } from "../../lib/run";
 import type { Settings } from "../../settings/schema";
 
 /** A container that runs, or is to run. */

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import { UserError } from "../error";
-import { didYouMean } from "../nearest";
+import { UserError } from "../../lib/error";
+import { didYouMean } from "../../lib/nearest";
 import { groupOf, isBuiltIn, type KubeObject, stableName, WORKLOADS } from "./object";
 import { orderObjects, type Step, withoutOrderAnnotations } from "./order";
 import { type KubernetesResource, type ObjectArgs, registerObject } from "./register";

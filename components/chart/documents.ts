@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { UserError } from "../error";
+import { UserError } from "../../lib/error";
 import { isObject, type Json, type JsonObject, withoutNulls } from "./json";
 import { describe, identity, isBuiltIn, type KubeObject, namespacedTest, podTemplate } from "./object";
 

@@ -1,5 +1,5 @@
-import { UserError } from "../error";
-import { didYouMean } from "../nearest";
+import { UserError } from "../../lib/error";
+import { didYouMean } from "../../lib/nearest";
 import { HOOK_ANNOTATIONS, hookOf } from "./hooks";
 import { describe, groupOf, type KubeObject, STABLE_NAME, stableName } from "./object";
 import { needsPods } from "./wait";

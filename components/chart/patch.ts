@@ -1,4 +1,4 @@
-import { messageOf, UserError } from "../error";
+import { messageOf, UserError } from "../../lib/error";
 import { applyJsonPatch, type JsonPatchOperation } from "./json-patch";
 import { isObject, type Json, type JsonObject } from "./json";
 import { mergeRules } from "./merge-keys";

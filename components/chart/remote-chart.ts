@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { messageOf, UserError } from "../error";
+import { messageOf, UserError } from "../../lib/error";
 
 /** A chart of a repository. */
 export interface RemoteChart {

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
-import { messageOf, UserError } from "../error";
+import { messageOf, UserError } from "../../lib/error";
 import { objectsOf } from "./documents";
 import { withoutForeignHooks } from "./hooks";
 import type { Values } from "./json";

@@ -1,5 +1,5 @@
-import { UserError } from "../error";
-import { nearest } from "../nearest";
+import { UserError } from "../../lib/error";
+import { nearest } from "../../lib/nearest";
 import { describe, groupOf, type KubeObject, stableName, versionOf } from "./object";
 
 /**

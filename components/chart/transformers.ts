@@ -1,5 +1,5 @@
-import { UserError } from "../error";
-import { didYouMean } from "../nearest";
+import { UserError } from "../../lib/error";
+import { didYouMean } from "../../lib/nearest";
 import { isObject, type JsonObject } from "./json";
 import {
   describe,

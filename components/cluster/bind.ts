@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
-import { UserError } from "../error";
+import { UserError } from "../../lib/error";
 import { callerProvider, createDefaultProvider, expandHome, flagsOf } from "./connection";
 import { type Binding, type Deployed, readDeployed } from "./deployed";
 import { type Identity, isOtherCluster, moveCommand, otherClusterError, readIdentity } from "./identity";

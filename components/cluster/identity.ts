@@ -1,4 +1,4 @@
-import { UserError } from "../error";
+import { UserError } from "../../lib/error";
 import type { Deployed } from "./deployed";
 import type { Kubectl } from "./kubectl";
 

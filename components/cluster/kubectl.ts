@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { UserError } from "../error";
+import { UserError } from "../../lib/error";
 
 /** The cluster is unreachable, or refuses our credentials. */
 export class NoCluster extends UserError {}

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { UserError } from "../error";
+import { UserError } from "../../lib/error";
 
 const folder = resolve(__dirname, "../../charts");
 

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { podNames } from "../stateful-set";
+import { podNames } from "../chart/stateful-set";
 import { DatabaseAccount } from "./database-account";
 import { DatabaseProxy } from "./database-proxy";
 import {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { KubeObject, Patch } from "../chart";
-import { UserError } from "../error";
+import { UserError } from "../../lib/error";
 import type { DatabaseProxyArgs } from "./database-proxy";
 import { allowFrom, labelsOf } from "./labels";
 import { overZones } from "./placement";
@@ -120,7 +120,7 @@ function server(name: string, args: DatabaseArgs): KubeObject {
  * points the `-primary` Service to one of them, and itself writes `primary.podIndex`: never set it.
  */
 const galera = {
-  command: ["bash", "-c", readFileSync(join(__dirname, "programs", "mariadb.sh"), "utf8"), "mariadb"],
+  command: ["bash", "-c", readFileSync(join(__dirname, "scripts", "mariadb.sh"), "utf8"), "mariadb"],
   galera: {
     enabled: true,
     primary: { autoFailover: true },

@@ -1,4 +1,4 @@
-import { UserError } from "../error";
+import { UserError } from "../../lib/error";
 
 /** CPU and memory of a container, as Kubernetes quantities ("500m", "2Gi"). */
 export interface Resources {

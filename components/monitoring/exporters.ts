@@ -1,8 +1,8 @@
 import { stringify } from "yaml";
 import type { DatabaseAccount } from "../infrastructure";
-import { identityVolume, ovnIdentity, ovnPorts } from "../openstack/neutron/ovn-values";
-import { programs, programText, pythonCommand } from "../openstack/program";
-import { type ServiceValues, values, type WorkloadValues } from "../openstack/values";
+import { identityVolume, ovnIdentity, ovnPorts } from "../openstack/ovn/ovn-values";
+import { programs, programText, pythonCommand } from "../service/program";
+import { type ServiceValues, values, type WorkloadValues } from "../service/values";
 import type { MonitoringArgs } from "./monitoring";
 
 export const exporterPorts = { api: 9115, database: 9104, ovn: 9476, kubernetes: 8080 };

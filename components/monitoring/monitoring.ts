@@ -5,8 +5,8 @@ import type { Database, InternalAuthority, Queue, Storage } from "../infrastruct
 import { ownChart } from "../infrastructure/charts";
 import { patched } from "../infrastructure/register";
 import type { Neutron, OpenStackService } from "../openstack";
-import { withProgramFolders } from "../openstack/program-folders";
-import { growVolumes } from "../grow-volumes";
+import { withProgramFolders } from "../service/program-folders";
+import { growVolumes } from "../infrastructure/grow-volumes";
 import { accessObjects } from "./access";
 import { alertRules } from "./alerts";
 import { dashboardFiles } from "./dashboards";

@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { HelmChart, type Patch } from "../chart";
 import { ownChart } from "../infrastructure/charts";
 import { createDefinitions } from "../infrastructure/definitions";
-import type { ServiceValues } from "../openstack/values";
+import type { ServiceValues } from "../service/values";
 
 /** Release of the operator and of its definitions. */
 export const prometheusOperatorVersion = "0.93.0";

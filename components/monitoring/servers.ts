@@ -1,6 +1,6 @@
 import type { KubeObject } from "../chart";
 import { mebibytes } from "../infrastructure/resources";
-import { podNames } from "../stateful-set";
+import { podNames } from "../chart/stateful-set";
 import type { MonitoringArgs } from "./monitoring";
 import { customResource, podsOf } from "./objects";
 

@@ -1,7 +1,7 @@
 import type { Settings } from "../../settings/schema";
 import type { KubeObject } from "../chart";
 import { type Kubectl, kubectlWith, NoCluster } from "../cluster/kubectl";
-import { namespacesOf } from "../namespace";
+import { namespacesOf } from "../infrastructure/namespace";
 import { readClusterDomains } from "./domain";
 import { type NetworkPlugin, networkPluginOf } from "./network-plugin";
 import { type Migration, migrationSelector, migrationsOf } from "./tables";

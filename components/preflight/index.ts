@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { DEFAULT_KUBE_VERSION } from "../chart";
 import type { CloudArgs } from "../cloud";
 import { kubectlWith, NoCluster } from "../cluster/kubectl";
-import { UserError } from "../error";
+import { UserError } from "../../lib/error";
 import { checkBackups } from "./backups";
 import { type Cluster, readCluster } from "./cluster";
 import { checkDomain } from "./domain";

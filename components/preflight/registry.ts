@@ -1,4 +1,4 @@
-import { messageOf } from "../error";
+import { messageOf } from "../../lib/error";
 import type { Finding } from "./finding";
 
 /** A user of one registry. */

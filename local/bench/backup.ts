@@ -1,6 +1,6 @@
-import { project } from "../paths";
-import { duration } from "../progress";
-import { run } from "../run";
+import { project } from "../../lib/paths";
+import { duration } from "../../lib/progress";
+import { run } from "../../lib/run";
 import type { Figures } from "./figures";
 
 /** A gigabyte of text that is half as long when it is compressed, as ids are, for the table of that number. */

@@ -1,8 +1,8 @@
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { backendUrl } from "../environment";
-import { project, state } from "../paths";
-import { run } from "../run";
+import { backendUrl } from "../../lib/file-backend";
+import { project, state } from "../../lib/paths";
+import { run } from "../../lib/run";
 
 const namespace = "bench-bare";
 

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { state } from "../paths";
-import { markdownTable } from "../table";
+import { state } from "../../lib/paths";
+import { markdownTable } from "../../lib/table";
 
 /** What a drill has shown; times are seconds after the act. */
 export interface DrillResult {

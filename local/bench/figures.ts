@@ -1,7 +1,7 @@
-import { UserError } from "../../components/error";
-import { project } from "../paths";
-import { duration } from "../progress";
-import { attempt, run, type RunResult } from "../run";
+import { UserError } from "../../lib/error";
+import { project } from "../../lib/paths";
+import { duration } from "../../lib/progress";
+import { attempt, run, type RunResult } from "../../lib/run";
 
 /** What was measured, in the order in which it is printed. */
 export type Figures = [what: string, figure: string][];

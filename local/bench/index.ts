@@ -1,9 +1,9 @@
 import { cpus, loadavg, totalmem } from "node:os";
-import { UserError } from "../../components/error";
-import { didYouMean } from "../../components/nearest";
+import { UserError } from "../../lib/error";
+import { didYouMean } from "../../lib/nearest";
 import { withEmptyCluster } from "../empty-cluster";
-import { project } from "../paths";
-import { run } from "../run";
+import { project } from "../../lib/paths";
+import { run } from "../../lib/run";
 import { measureIdle } from "./aio";
 import { measureBackup } from "./backup";
 import { measureBase } from "./base";

@@ -1,10 +1,10 @@
 import { join } from "node:path";
-import { cached, hashOf } from "../cache";
-import { installPackages, uvFile } from "../images/uv";
-import { project, requirements } from "../paths";
-import { run } from "../run";
+import { cached, hashOf } from "../../lib/cache";
+import { installPackages, uvFile } from "../../images/uv";
+import { project, requirements } from "../../lib/paths";
+import { run } from "../../lib/run";
 
-/** Python of a virtual environment with the packages of local/requirements/<name>.txt. */
+/** Python of a virtual environment with the packages of images/requirements/<name>.txt. */
 export async function pythonOf(name: string): Promise<string> {
   const lock = join(requirements, `${name}.txt`);
   const folder = await cached(
@@ -17,7 +17,7 @@ export async function pythonOf(name: string): Promise<string> {
 }
 
 async function install(lock: string, venv: string): Promise<void> {
-  await run("sh", [join(project, "local/prerequisites.sh"), "packages"], { inherit: true });
+  await run("sh", [join(project, "lib/prerequisites.sh"), "packages"], { inherit: true });
   const constraints = join(requirements, "build-constraints.txt");
   await installPackages(venv, ["--no-deps", "--build-constraints", constraints, "--requirements", lock]);
 }

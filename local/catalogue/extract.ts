@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { run } from "../run";
+import { run } from "../../lib/run";
 import { pythonOf } from "./environments";
 import { files, libraries } from "./files";
 import type { Extract, Listed } from "./merge";

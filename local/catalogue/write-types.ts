@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Groups, LibraryCatalogue, ServiceCatalogue } from "../../releases/catalogue/model";
 import { optionsOfLibraries } from "../../releases/catalogue/unlisted-options";
 import { type Component, versions } from "../../releases/versions";
-import { project } from "../paths";
+import { project } from "../../lib/paths";
 import { indexTypes, librariesOf, libraryTypes, serviceTypes } from "./types";
 
 const read = (name: string) =>

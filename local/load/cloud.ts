@@ -1,4 +1,4 @@
-import { UserError } from "../../components/error";
+import { UserError } from "../../lib/error";
 import { network } from "../node/node";
 import { services } from "./options";
 

@@ -1,7 +1,7 @@
 import { trustVariables } from "../authorities";
 import { type ProcessorTime, processorTime } from "../node/processor-time";
-import { attempt } from "../run";
-import { buildGo } from "../tools/go";
+import { attempt } from "../../lib/run";
+import { buildGo } from "../../images/tools/go";
 import type { LoadedCloud } from "./cloud";
 import type { LoadOptions } from "./options";
 

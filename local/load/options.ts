@@ -1,6 +1,6 @@
 import { parseArgs } from "node:util";
-import { UserError } from "../../components/error";
-import { didYouMean } from "../../components/nearest";
+import { UserError } from "../../lib/error";
+import { didYouMean } from "../../lib/nearest";
 
 /** The services that there are clients for, in the order in which load is put on them. */
 export const services = [

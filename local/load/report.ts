@@ -1,4 +1,4 @@
-import { alignedTable } from "../table";
+import { alignedTable } from "../../lib/table";
 import type { FirstCall, Load, Measured } from "./generator";
 import { type PodState, restartsSince } from "./pods";
 

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, rmdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { messageOf } from "../../components/error";
+import { messageOf } from "../../lib/error";
 import type { Node } from "./node";
 import { kill, sleep } from "./process";
-import { textOf } from "../text";
+import { textOf } from "../../lib/text";
 
 const root = "/sys/fs/cgroup";
 

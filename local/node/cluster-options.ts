@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../../components/error";
+import { UserError } from "../../lib/error";
 import { clusterFolder, nodeCount } from "./node";
 
 /** What is chosen when the local cluster is created, and kept until `make destroy`. */

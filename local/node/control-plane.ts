@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { bin } from "../paths";
-import { attempt } from "../run";
+import { bin } from "../../lib/paths";
+import { attempt } from "../../lib/run";
 import { kubeconfig } from "../kubeconfig";
 import { clusterOptions } from "./cluster-options";
 import { clusterFolder, network } from "./node";

@@ -1,4 +1,4 @@
-import { attempt } from "../run";
+import { attempt } from "../../lib/run";
 import type { Node } from "./node";
 
 /** Runs ctr, the client of containerd, on the pods of a node. */

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../../components/error";
-import { attempt, run } from "../run";
+import { UserError } from "../../lib/error";
+import { attempt, run } from "../../lib/run";
 import type { Node } from "./node";
 
 /*

@@ -1,8 +1,10 @@
 import { mkdirSync, rmSync } from "node:fs";
-import { logs } from "../paths";
-import { step } from "../progress";
-import { attempt } from "../run";
-import type { ImageArchive } from "../images";
+import { logs } from "../../lib/paths";
+import { step } from "../../lib/progress";
+import { attempt } from "../../lib/run";
+import { buildImage, type ImageArchive } from "../../images";
+import { type ProgramImage, registry } from "../../images/definitions";
+import { pause } from "../tools";
 import { clusterOptions, keepOptions } from "./cluster-options";
 import { startControlPlane } from "./control-plane";
 import { attachDisk, isFilled } from "./disk";
@@ -18,6 +20,8 @@ import { startNodePorts, startServices } from "./services";
 import { shareFolders } from "./shared-folders";
 import { removeLeftovers, stopAll } from "./stop";
 import { startWorker } from "./worker";
+
+const pauseImage: ProgramImage = { reference: `${registry}/pause:1`, program: pause, user: "65535:65535" };
 
 /**
  * Starts the cluster with its nodes, or what is missing of it; waits until they take pods, and after a stop until
@@ -47,8 +51,9 @@ export async function startCluster(
     if (isolated) startNodePorts();
     await Promise.all([startServices(isolated), ...nodes.map((node) => startWorker(node, nodes))]);
   });
-  await pushImages(images);
-  for (const node of nodes) await forgetOldImages(node, images);
+  const all = [await buildImage(pauseImage), ...images];
+  await pushImages(all);
+  for (const node of nodes) await forgetOldImages(node, all);
   if (stopped) await podsRunAgain(start);
 }
 

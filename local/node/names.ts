@@ -1,7 +1,7 @@
 import { lookup } from "node:dns/promises";
 import { existsSync, writeFileSync } from "node:fs";
-import { UserError } from "../../components/error";
-import { textOf } from "../text";
+import { UserError } from "../../lib/error";
+import { textOf } from "../../lib/text";
 import { namesFile, network } from "./node";
 
 /*

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, readlinkSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import { UserError } from "../../components/error";
-import { bin } from "../paths";
-import { attempt, run } from "../run";
+import { UserError } from "../../lib/error";
+import { bin } from "../../lib/paths";
+import { attempt, run } from "../../lib/run";
 import { makeCgroups, podProcesses } from "./cgroups";
 import { clusterOptions } from "./cluster-options";
 import { network, type Node } from "./node";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { bin } from "../paths";
-import { attempt, run } from "../run";
+import { bin } from "../../lib/paths";
+import { attempt, run } from "../../lib/run";
 import { onNode } from "./namespaces";
 import { network, type Node, processName } from "./node";
 import { policyKubeconfig, policyUser } from "./pki";

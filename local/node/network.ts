@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { attempt, run } from "../run";
+import { attempt, run } from "../../lib/run";
 import { network, type Node } from "./node";
 
 /**

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../../components/error";
-import { logs, state } from "../paths";
+import { UserError } from "../../lib/error";
+import { logs, state } from "../../lib/paths";
 
 /** Where the files of the cluster and its nodes lie; all data that `make down` keeps. */
 export const clusterFolder = join(state, "cluster");

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { namespaceObject } from "../../components/namespace";
-import { bin } from "../paths";
+import { namespaceObject } from "../../components/infrastructure/namespace";
+import { bin } from "../../lib/paths";
 import { clusterFolder, network } from "./node";
 import { ready, startProcess } from "./process";
 

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../../components/error";
-import { project } from "../paths";
-import { livingProcess } from "../process-id";
+import { UserError } from "../../lib/error";
+import { project } from "../../lib/paths";
+import { livingProcess } from "../../lib/process-id";
 
 /*
  * Addresses, bridges and rules belong to the machine, so one local cluster runs on it at a time. This file says

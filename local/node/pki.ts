@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync 
 import { join } from "node:path";
 import { stringify } from "yaml";
 import { kubeconfig } from "../kubeconfig";
-import { run } from "../run";
+import { run } from "../../lib/run";
 import { apiServer, clusterFolder, network, type Node } from "./node";
 
 /** Folder of the cluster's certificates and keys, which live as long as its data. */

@@ -11,10 +11,10 @@ import {
   writeFileSync,
 } from "node:fs";
 import { basename, join } from "node:path";
-import { UserError } from "../../components/error";
-import { bin } from "../paths";
-import { livingProcess, processId } from "../process-id";
-import { tail } from "../run";
+import { UserError } from "../../lib/error";
+import { bin } from "../../lib/paths";
+import { livingProcess, processId } from "../../lib/process-id";
+import { tail } from "../../lib/run";
 import { clusterFolder, logOf } from "./node";
 
 const pids = join(clusterFolder, "pids");

@@ -1,5 +1,5 @@
 import { basename, join } from "node:path";
-import { textOf } from "../text";
+import { textOf } from "../../lib/text";
 import { podCgroups } from "./cgroups";
 
 /** Seconds of processor time that pods have taken so far. */

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { registry } from "../images/definitions";
-import type { ImageArchive } from "../images";
-import { digestOf } from "../images/archive";
-import { copyImage } from "../images/skopeo";
-import { inPairs } from "../pairs";
-import { run } from "../run";
+import { registry } from "../../images/definitions";
+import type { ImageArchive } from "../../images";
+import { digestOf } from "../../images/archive";
+import { copyImage } from "../../images/skopeo";
+import { inPairs } from "../../lib/pairs";
+import { run } from "../../lib/run";
 import { put } from "./configuration";
 import { clusterFolder, network, type Node } from "./node";
 import { ready, startProcess } from "./process";

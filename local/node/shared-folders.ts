@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { run } from "../run";
+import { run } from "../../lib/run";
 import type { Node } from "./node";
 
 /*

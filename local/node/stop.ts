@@ -1,7 +1,7 @@
 import { existsSync, lstatSync, readdirSync, readlinkSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { attempt } from "../run";
-import { textOf } from "../text";
+import { attempt } from "../../lib/run";
+import { textOf } from "../../lib/text";
 import { podProcesses, removeCgroups } from "./cgroups";
 import { ctrOn } from "./ctr";
 import { forgetNames } from "./names";

@@ -1,11 +1,11 @@
 import { mkdirSync } from "node:fs";
 import { totalmem } from "node:os";
 import { join } from "node:path";
-import { registry } from "../images/definitions";
+import { registry } from "../../images/definitions";
 import { kubeconfig } from "../kubeconfig";
-import { bin } from "../paths";
-import { attempt } from "../run";
-import { textOf } from "../text";
+import { bin } from "../../lib/paths";
+import { attempt } from "../../lib/run";
+import { textOf } from "../../lib/text";
 import { clusterOptions } from "./cluster-options";
 import { cniConfig, containerdConfig, kubeletConfig, proxyConfig, put } from "./configuration";
 import { answersKubelets } from "./cri";

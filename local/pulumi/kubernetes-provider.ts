@@ -1,4 +1,4 @@
-import type { GoProgram } from "../tools/go";
+import type { GoProgram } from "../../images/tools/go";
 
 const module = "github.com/pulumi/pulumi-kubernetes";
 const program = "cmd/pulumi-resource-kubernetes";

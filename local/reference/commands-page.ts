@@ -1,7 +1,7 @@
 import { exitCodes } from "../../cli/command";
-import { createProgram } from "../../cli/commands";
 import type { CliCommand } from "../../cli/commands/base";
-import { markdownTable } from "../table";
+import { createCheckoutProgram } from "../commands";
+import { markdownTable } from "../../lib/table";
 
 const introduction = `# Command reference
 
@@ -17,7 +17,7 @@ export function commandsPage(): string {
     introduction,
     "## Exit codes",
     markdownTable(["Code", "Meaning"], codes),
-    ...createProgram().tree().map(sectionOf),
+    ...createCheckoutProgram().tree().map(sectionOf),
   ].join("\n\n");
 }
 

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseDocument } from "yaml";
 import { schema } from "../../settings/schema";
-import { project } from "../paths";
+import { project } from "../../lib/paths";
 import { commandsPage } from "./commands-page";
 import { descriptions } from "./settings";
 import { settingsPage } from "./settings-page";

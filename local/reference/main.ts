@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { project } from "../paths";
+import { project } from "../../lib/paths";
 import { generatedFiles } from ".";
 
 /* `make reference` */

@@ -2,7 +2,7 @@ import { stringify } from "yaml";
 import { versions } from "../../releases/versions";
 import { footprints } from "../../settings/footprints";
 import { defaultServices, requirements, schema, serviceNames, type ServiceName } from "../../settings/schema";
-import { markdownTable } from "../table";
+import { markdownTable } from "../../lib/table";
 import {
   type Description,
   descriptions,

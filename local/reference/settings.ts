@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { parse } from "yaml";
 import { z } from "zod";
 import { schema, serviceNames } from "../../settings/schema";
-import { project } from "../paths";
+import { project } from "../../lib/paths";
 
 export type JsonSchema = z.core.JSONSchema.JSONSchema;
 

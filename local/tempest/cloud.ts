@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { parse } from "yaml";
-import { messageOf, UserError } from "../../components/error";
+import { messageOf, UserError } from "../../lib/error";
 import { cloudsFile } from "../environment";
 
 /** An entry of clouds.yaml, as `make up` writes it (local/clouds.ts). */

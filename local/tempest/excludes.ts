@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../../components/error";
+import { UserError } from "../../lib/error";
 
 export interface Exclude {
   pattern: RegExp;

@@ -1,9 +1,9 @@
 import { join } from "node:path";
-import { cached, hashOf } from "../cache";
-import { installPackages, uvFile } from "../images/uv";
-import { requirements } from "../paths";
+import { cached, hashOf } from "../../lib/cache";
+import { installPackages, uvFile } from "../../images/uv";
+import { requirements } from "../../lib/paths";
 
-/** Folder with the `tempest` and `python` commands: Tempest and the plugins of local/requirements/tempest.in. */
+/** Folder with the `tempest` and `python` commands: Tempest and the plugins of images/requirements/tempest.in. */
 export async function tempest(): Promise<string> {
   const lock = join(requirements, "tempest.txt");
   const folder = await cached(

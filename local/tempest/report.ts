@@ -1,5 +1,5 @@
-import { duration } from "../progress";
-import { alignedTable } from "../table";
+import { duration } from "../../lib/progress";
+import { alignedTable } from "../../lib/table";
 import type { Exclude } from "./excludes";
 import type { Outcome } from "./outcomes";
 import type { TestSet } from "./sets";

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { duration } from "../progress";
-import { attempt } from "../run";
+import { duration } from "../../lib/progress";
+import { attempt } from "../../lib/run";
 import type { Exclude } from "./excludes";
 import { outcomes, type Result } from "./outcomes";
 import type { SetReport } from "./report";

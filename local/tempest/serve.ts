@@ -1,6 +1,6 @@
 import { createServer } from "node:http";
 import { connect } from "node:net";
-import { messageOf } from "../../components/error";
+import { messageOf } from "../../lib/error";
 import { network } from "../node/node";
 
 /** Glance takes images from web servers at the ports 80 and 443 only. */

@@ -1,5 +1,5 @@
-import { UserError } from "../../components/error";
-import { didYouMean } from "../../components/nearest";
+import { UserError } from "../../lib/error";
+import { didYouMean } from "../../lib/nearest";
 
 /** Tests that are run and judged together. */
 export interface TestSet {

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../../components/error";
-import { state } from "../paths";
-import { run } from "../run";
+import { UserError } from "../../lib/error";
+import { state } from "../../lib/paths";
+import { run } from "../../lib/run";
 
 /** Configuration, log and results of Tempest; for its owner only, as it holds the administrator's password. */
 export const workspace = join(state, "tempest");

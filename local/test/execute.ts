@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
-import { project } from "../paths";
+import { project } from "../../lib/paths";
 import type { TestFile } from "./files";
 import { unlistedSkips } from "./skips";
 

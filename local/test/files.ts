@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../../components/error";
-import { didYouMean } from "../../components/nearest";
-import { project } from "../paths";
+import { UserError } from "../../lib/error";
+import { didYouMean } from "../../lib/nearest";
+import { project } from "../../lib/paths";
 import { type Level, levels, type Need, needs } from "./levels";
 
 export interface TestFile {

@@ -2,8 +2,8 @@ import { join } from "node:path";
 import { serviceNames } from "../../settings/schema";
 import { withEmptyCluster } from "../empty-cluster";
 import { leastNodes, nodeCount } from "../node/node";
-import { project } from "../paths";
-import { run } from "../run";
+import { project } from "../../lib/paths";
+import { run } from "../../lib/run";
 import { servicesOverlay } from "../services-overlay";
 import { prepareTools, up } from "../up";
 import type { Need } from "./levels";
@@ -23,7 +23,7 @@ export const fixtures: Record<Need, (work: Work) => Promise<void>> = {
   nothing: async (work) => {
     // Other users get a failure for each test that lacks one of these packages.
     if (process.getuid?.() === 0)
-      await run("sh", [join(project, "local", "prerequisites.sh"), "tests"], { inherit: true });
+      await run("sh", [join(project, "lib", "prerequisites.sh"), "tests"], { inherit: true });
     await work({});
   },
   tools: withTools,

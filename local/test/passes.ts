@@ -1,8 +1,8 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { cachePath, hashOf } from "../cache";
-import { project } from "../paths";
-import { run } from "../run";
+import { cachePath, hashOf } from "../../lib/cache";
+import { project } from "../../lib/paths";
+import { run } from "../../lib/run";
 
 /** The test files that have passed on this exact source. In the cache, because tests destroy .genestack. */
 export interface Passes {

@@ -1,4 +1,4 @@
-import { duration } from "../progress";
+import { duration } from "../../lib/progress";
 import type { TestFile } from "./files";
 
 export interface Result {

@@ -1,7 +1,7 @@
 import { isAbsolute, normalize, relative } from "node:path";
-import { UserError } from "../../components/error";
-import { didYouMean } from "../../components/nearest";
-import { project } from "../paths";
+import { UserError } from "../../lib/error";
+import { didYouMean } from "../../lib/nearest";
+import { project } from "../../lib/paths";
 import type { TestFile } from "./files";
 import { levels, type Need } from "./levels";
 

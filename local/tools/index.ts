@@ -1,10 +1,11 @@
 import { existsSync, lstatSync, mkdirSync, readlinkSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import type { Node } from "../node/node";
-import { bin } from "../paths";
-import { buildGo, builtPath, type GoProgram } from "./go";
-import { obtain } from "./obtain";
-import { etcdRelease, helmRelease, kubernetesRelease } from "./releases";
+import { bin } from "../../lib/paths";
+import { buildGo, builtPath, type GoProgram } from "../../images/tools/go";
+import { buildHelm } from "../../images/tools/helm";
+import { obtain } from "../../images/tools/obtain";
+import { etcdRelease, kubernetesRelease } from "./releases";
 
 const version = "k8s.io/component-base/version";
 
@@ -26,22 +27,9 @@ const addons: GoProgram = { name: "addons", module: "local/go/kubernetes", packa
 
 const coredns: GoProgram = { name: "coredns", module: "local/go/kubernetes", package: "./coredns" };
 const networkPolicy: GoProgram = { name: "network-policy", module: "local/go/network-policy", package: "." };
-const pause: GoProgram = { name: "pause", module: "local/go/kubernetes", package: "./pause" };
 
-/** Without these it takes itself for a development version, and the cluster for Kubernetes 1.20. */
-const helm: GoProgram = {
-  name: "helm",
-  module: "local/go/helm",
-  package: "helm.sh/helm/v3/cmd/helm",
-  variables: {
-    "helm.sh/helm/v3/internal/version.version": "v3.20.2",
-    "helm.sh/helm/v3/pkg/chartutil.k8sVersionMajor": "1",
-    "helm.sh/helm/v3/pkg/chartutil.k8sVersionMinor": "36",
-  },
-};
-
-/** Downloads or builds helm, or finds it in the cache; returns its path. */
-export const buildHelm = (): Promise<string> => obtain("helm", helmRelease, helm);
+/** Holds the namespaces of pods and of isolated nodes. */
+export const pause: GoProgram = { name: "pause", module: "local/go/kubernetes", package: "./pause" };
 
 /** The S3 gateway of Versity. */
 export const objectStore: GoProgram = {
@@ -61,58 +49,9 @@ export async function installTools(nodes: Node[]): Promise<void> {
     link(name, await buildGo(addons));
   link("coredns", await buildGo(coredns));
   link(networkPolicy.name, await buildGo(networkPolicy));
+  link("pause", await buildGo(pause));
   link("helm", await buildHelm());
   if (nodes.some(({ isolated }) => isolated)) link(objectStore.name, await buildGo(objectStore));
-}
-
-/** Static executables that become images; `pause` holds the namespaces of isolated nodes as well. */
-const imagePrograms = {
-  mariadbOperator: {
-    name: "mariadb-operator",
-    module: "local/go/mariadb-operator",
-    package: "github.com/mariadb-operator/mariadb-operator/v25/cmd/controller",
-  },
-  rabbitmqClusterOperator: {
-    name: "rabbitmq-cluster-operator",
-    module: "local/go/kubernetes",
-    package: "github.com/rabbitmq/cluster-operator/v2/cmd",
-  },
-  messagingTopologyOperator: {
-    name: "messaging-topology-operator",
-    module: "local/go/kubernetes",
-    package: "github.com/rabbitmq/messaging-topology-operator/cmd",
-  },
-  envoyGateway: {
-    name: "envoy-gateway",
-    module: "local/go/gateway",
-    package: "github.com/envoyproxy/gateway/cmd/envoy-gateway",
-  },
-  certManager: { name: "cert-manager", module: "local/go/gateway", package: "./cert-manager" },
-  prometheusOperator: {
-    name: "prometheus-operator",
-    module: "local/go/monitoring",
-    package: "github.com/prometheus-operator/prometheus-operator/cmd/operator",
-  },
-  prometheusConfigReloader: {
-    name: "prometheus-config-reloader",
-    module: "local/go/monitoring",
-    package: "github.com/prometheus-operator/prometheus-operator/cmd/prometheus-config-reloader",
-  },
-  kubeStateMetrics: {
-    name: "kube-state-metrics",
-    module: "local/go/monitoring",
-    package: "k8s.io/kube-state-metrics/v2",
-  },
-  pause,
-} satisfies Record<string, GoProgram>;
-
-export type ImageProgram = keyof typeof imagePrograms;
-
-/** Builds the program of an image, or finds it in the cache; returns its path. */
-export async function buildImageProgram(name: ImageProgram): Promise<string> {
-  const path = await buildGo(imagePrograms[name]);
-  if (name === "pause") link("pause", path);
-  return path;
 }
 
 /** Puts an executable of the cache on the PATH of this checkout. */

@@ -1,4 +1,4 @@
-import type { Release } from "./download";
+import type { Release } from "../../images/tools/download";
 
 /* Official binaries, for machines that can reach them. The versions follow those of the Go modules in local/. */
 
@@ -9,15 +9,6 @@ export const pulumiRelease: Release = {
   folder: "pulumi",
   probe: ["pulumi", "version"],
   probeEnv: { PULUMI_SKIP_UPDATE_CHECK: "true" },
-};
-
-export const helmRelease: Release = {
-  name: "helm",
-  url: "https://get.helm.sh/helm-v3.20.2-linux-amd64.tar.gz",
-  checksum: "258e830a9e613c8a7a302d6059b4bb3b9758f2f3e1bb8ea0d707ce10a9a72fea",
-  folder: "linux-amd64",
-  files: ["helm"],
-  probe: ["helm", "version"],
 };
 
 export const etcdRelease = {

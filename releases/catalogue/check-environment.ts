@@ -1,4 +1,4 @@
-import { didYouMean } from "../../components/nearest";
+import { didYouMean } from "../../lib/nearest";
 import type { FileCheck } from "./check-file";
 import { type Finding, shown } from "./finding";
 import type { Option } from "./model";

@@ -1,4 +1,4 @@
-import { didYouMean } from "../../components/nearest";
+import { didYouMean } from "../../lib/nearest";
 import { includesRelease } from "./catalogue";
 import type { Files } from "./check";
 import { type Finding, shown } from "./finding";

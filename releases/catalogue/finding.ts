@@ -1,4 +1,4 @@
-import { UserError } from "../../components/error";
+import { UserError } from "../../lib/error";
 
 /** Something about a configuration that the user should know: an error stops the program. */
 export interface Finding {

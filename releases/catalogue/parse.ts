@@ -1,5 +1,5 @@
 import { isIPv4, isIPv6 } from "node:net";
-import { nearest } from "../../components/nearest";
+import { nearest } from "../../lib/nearest";
 import { describeType } from "./describe";
 import type { OptionType } from "./model";
 

@@ -1,4 +1,4 @@
-import { didYouMean, nearest } from "../../components/nearest";
+import { didYouMean, nearest } from "../../lib/nearest";
 import { type FileOptions, groupKey, optionKey, originOf, type ServiceOptions, settingOf } from "./catalogue";
 import type { FileCheck } from "./check-file";
 import { actualGroups, familyOptions, namesIn, namingsOf } from "./families";

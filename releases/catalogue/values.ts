@@ -1,6 +1,6 @@
 import { describeType } from "./describe";
 import { parseValue } from "./parse";
-import { didYouMean } from "../../components/nearest";
+import { didYouMean } from "../../lib/nearest";
 import type { OptionType } from "./model";
 import { numberRemedy } from "./number-text";
 import { writeValue } from "./write";

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { programText, withImports } from "../../components/openstack/program";
+import { programText, withImports } from "../../components/service/program";
+import { hasScript } from "../../components/service/script-files";
 import { pythonOf } from "../../local/catalogue/environments";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { goldenObjects, podsOf } from "../support/golden";
 
 /** The packages of services that are not named as the services are. */
@@ -13,14 +13,12 @@ const packages: Record<string, string> = { heat: "openstack-heat", placement: "o
 /** Modules that programs import only where settings/images.ts gives them the image of this service. */
 const imageWith: Record<string, string> = { boto3: "cinder", botocore: "cinder" };
 
-const own = new Set(readdirSync(join(__dirname, "../../components/openstack/programs")));
-
 /** Modules that a program imports, itself or by the programs beside it. */
 const importsOf = (program: string): string[] =>
   withImports([program])
     .flatMap((file) => [...programText(file).matchAll(/^\s*(?:from|import) ([a-z]\w*)/gm)])
     .map(([, module]) => module!)
-    .filter((module) => !own.has(`${module}.py`));
+    .filter((module) => !hasScript(`${module}.py`));
 
 test("The public image of each service has what the programs import that run in it", async () => {
   const wanted: Record<string, Set<string>> = {};

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { attempt } from "../../local/run";
+import { attempt } from "../../lib/run";
 import { kubectl } from "../support/cloud";
 import { objectsOf, previewSteps } from "../support/preview";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { changes, kubectl, kubectlJson } from "../support/cloud";
 import { inSandbox, plainProject, type Sandbox } from "../support/sandbox";
 
@@ -69,7 +69,7 @@ const onCluster = (use: (cluster: Cluster) => Promise<void>) =>
         "Pulumi.yaml": plainProject,
         "index.ts": `import * as pulumi from "@pulumi/pulumi";\n${program}`,
       },
-      links: ["components", "settings", "releases", "charts", "test"],
+      links: ["components", "lib", "settings", "releases", "charts", "test"],
       kubeconfig: process.env.KUBECONFIG,
     },
     async (sandbox) => {

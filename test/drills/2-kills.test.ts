@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { test } from "node:test";
 import fc from "fast-check";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { createImage, eventually, kubectlJson, make, openstack } from "../support/cloud";
 import { pidsOf } from "../support/processes";
 import { project } from "../support/preview";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { before, test } from "node:test";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { eventually, kubectl, kubectlJson, make, namespace, openstack } from "../support/cloud";
 import { leftovers } from "../support/leftovers";
 import { project } from "../support/preview";

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { get } from "node:https";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { defaultServices } from "../../settings/schema";
 import { type Checkout, cloneProject } from "../support/checkout";
 import { project } from "../support/preview";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout as wait } from "node:timers/promises";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { inNewPage, openBrowser } from "../support/browser";
 import { startAcmeServer } from "../support/acme";
 import { certificateOf } from "../support/certificate";

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { parse } from "yaml";
 import { objectStore } from "../../local/node/object-store";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { readSettings } from "../../settings/read";
 import { startBareCluster } from "../support/bare-cluster";
 import { eventually, make, openstack, up } from "../support/cloud";

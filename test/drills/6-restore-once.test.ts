@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { before, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
-import { buildImages } from "../../local/images";
+import { buildImages } from "../../images";
 import { pushImages } from "../../local/node/registry";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { defaultServices } from "../../settings/schema";
 import {
   eventually,

@@ -7,7 +7,7 @@ import { trustCloud } from "../../local/authorities";
 import { guestImage } from "../../local/guest-image";
 import { deleteCluster } from "../../local/node";
 import { objectStore } from "../../local/node/object-store";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { readSettings } from "../../settings/read";
 import { startEmptyCluster } from "../support/bare-cluster";
 import { createImage, eventually, kubectl, make, openstack, up } from "../support/cloud";

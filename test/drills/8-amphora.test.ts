@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { eventually, kubectl, mariadb, namespace, openstack, secret, up } from "../support/cloud";
 import { as, createMember, deleteMember, type Member } from "../support/member";
 import { addServices } from "../support/services";

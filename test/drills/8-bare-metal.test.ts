@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { guestImage } from "../../local/guest-image";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { footprints } from "../../settings/footprints";
 import { deployRamdisk, diskSize, type Machine, startMachine } from "../support/bare-metal";
 import { createSwitch, network, nodeInterface, removeSwitch } from "../support/bare-metal/network";

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { parse } from "yaml";
-import { attempt, run } from "../../local/run";
+import { attempt, run } from "../../lib/run";
 import { defaultServices } from "../../settings/schema";
 import { createImage, eventually, kubectl, kubectlJson, namespace, openstack, up } from "../support/cloud";
 import { as, createMember, deleteMember, type Member, tryAs } from "../support/member";

@@ -1,5 +1,5 @@
 import { after, before, test } from "node:test";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { eventually, kubectl, namespace, openstack, up } from "../support/cloud";
 import { addServices } from "../support/services";
 

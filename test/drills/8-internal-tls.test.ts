@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { setTimeout as wait } from "node:timers/promises";
-import { project } from "../../local/paths";
-import { run } from "../../local/run";
+import { project } from "../../lib/paths";
+import { run } from "../../lib/run";
 import { kubectl, mariadb, namespace, openstack, secret, up } from "../support/cloud";
 import { failedWhileRenewed } from "../support/renewal";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { connect } from "amqplib";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { defaultServices } from "../../settings/schema";
 import { eventually, kubectl, kubectlJson, namespace, secret, up } from "../support/cloud";
 import { as, createMember, deleteMember, type Member } from "../support/member";

@@ -7,7 +7,7 @@ import { after, before, test } from "node:test";
 import { prepareFirstServer } from "../../local/first-server";
 import { onNode } from "../../local/node/namespaces";
 import { clusterNodes } from "../../local/node/node";
-import { attempt, run } from "../../local/run";
+import { attempt, run } from "../../lib/run";
 import { stackSettings } from "../../local/stack";
 import { eventually, kubectl, make, openstack } from "../support/cloud";
 import { project } from "../support/preview";

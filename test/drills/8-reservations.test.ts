@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { eventually, kubectlJson, openstack, up } from "../support/cloud";
 import { addServices } from "../support/services";
 

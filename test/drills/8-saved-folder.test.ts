@@ -7,13 +7,14 @@ import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { after, before, test } from "node:test";
 import { authorityFile } from "../../local/authorities";
-import { layerOf } from "../../local/images/archive";
-import { debianImage } from "../../local/images/debian-image";
-import { pythonImage } from "../../local/images/definitions";
-import { run } from "../../local/run";
+import { layerOf } from "../../images/archive";
+import { debianImage } from "../../images/debian-image";
+import { pythonImage } from "../../images/definitions";
+import { run } from "../../lib/run";
 import { endpoints, eventually, up } from "../support/cloud";
 import { as, createMember, deleteMember, type Member, tryAs } from "../support/member";
 import { addServices } from "../support/services";
+import { testLock } from "../support/locks";
 
 /* Freezer's agent, in a server of a plain member, saves a folder and brings it back. */
 
@@ -29,7 +30,7 @@ let address: string;
 const agent = pythonImage({
   reference: "genestack.local/freezer-agent:16.0",
   packages: [],
-  python: "freezer-16.0",
+  python: testLock("freezer-16.0"),
   scripts: [],
 });
 

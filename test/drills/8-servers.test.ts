@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { attempt, run } from "../../local/run";
+import { attempt, run } from "../../lib/run";
 import { eventually, kubectl, kubectlJson, namespace, openstack } from "../support/cloud";
 
 /* What a server's clients notice while the programs under it are replaced; for docs/failures.md. */

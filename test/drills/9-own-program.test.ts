@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { kubeconfig } from "../../local/kubeconfig";
 import { network } from "../../local/node/node";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { cloudSettings } from "../../settings/read";
 import type { SettingsInput } from "../../settings/schema";
 import { installedPulumi, startBareCluster } from "../support/bare-cluster";

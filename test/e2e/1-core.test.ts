@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { stringify } from "yaml";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { createImage, eventually } from "../support/cloud";
 import { as, createMember, deleteMember, type Member, tryAs } from "../support/member";
 

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import type { Browser } from "puppeteer-core";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { inNewPage, openBrowser, screenshot } from "../support/browser";
 import { createImage, endpoints, eventually } from "../support/cloud";
 import { findInHorizon, findInSkyline } from "../support/dashboards";

@@ -1,7 +1,7 @@
 // @needs cloud
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { attempt } from "../../local/run";
+import { attempt } from "../../lib/run";
 import { eventually, openstack } from "../support/cloud";
 
 test("An instance boots, and answers a ping from this machine", async (context) => {

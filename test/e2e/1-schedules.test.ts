@@ -1,5 +1,5 @@
 import { test } from "node:test";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { kubectl, kubectlJson, namespace, startJob } from "../support/cloud";
 
 test("What is done on a schedule succeeds", async () => {

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import type { Browser } from "puppeteer-core";
-import { attempt, run } from "../../local/run";
+import { attempt, run } from "../../lib/run";
 import { inNewPage, openBrowser, screenshot } from "../support/browser";
 import { eventually, kubectl, kubectlJson, namespace, openstack } from "../support/cloud";
 import { as, createMember, deleteMember, type Member, tryAs } from "../support/member";

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { defaultServices } from "../../settings/schema";
 import { createImage, kubectl, kubectlJson, namespace, openstack } from "../support/cloud";
 

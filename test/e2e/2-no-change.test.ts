@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { attempt, run } from "../../local/run";
+import { attempt, run } from "../../lib/run";
 import { changes, make, pulumi } from "../support/cloud";
 import { project } from "../support/preview";
 

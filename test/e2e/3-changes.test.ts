@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { stringify } from "yaml";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { updateStack } from "../../local/stack";
 import { defaultServices } from "../../settings/schema";
 import { kubectlJson, mariadb, namespace, openstack, pulumi, revisions, secret, up } from "../support/cloud";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { attempt, run } from "../../local/run";
+import { attempt, run } from "../../lib/run";
 import { kubectl, kubectlJson, mariadb, namespace, secret } from "../support/cloud";
 import { project } from "../support/preview";
 import { queuesAt, unreplicated } from "../support/queues";

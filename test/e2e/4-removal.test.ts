@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { defaultServices } from "../../settings/schema";
 import { kubectlJson, namespace, openstack, up } from "../support/cloud";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { project } from "../support/preview";
 
 const genestack = (...args: string[]) => run("genestack", args, { cwd: project, timeout: 300 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { attempt, run } from "../../local/run";
+import { attempt, run } from "../../lib/run";
 import { changes, createImage, eventually, make, openstack } from "../support/cloud";
 import { leftovers } from "../support/leftovers";
 

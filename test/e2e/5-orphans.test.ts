@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { attempt } from "../../local/run";
+import { attempt } from "../../lib/run";
 import { createImage, eventually, kubectl, namespace, openstack } from "../support/cloud";
 import { boot, genestack, takeBackup } from "../support/operator";
 

@@ -1,7 +1,7 @@
 // @needs cloud
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { attempt, run } from "../../local/run";
+import { attempt, run } from "../../lib/run";
 import { createImage, openstack } from "../support/cloud";
 import { genestack, takeBackup } from "../support/operator";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { attempt, run } from "../../local/run";
+import { attempt, run } from "../../lib/run";
 import { defaultServices } from "../../settings/schema";
 import { kubectl, namespace, openstack } from "../support/cloud";
 import { genestack, restart, takeBackup } from "../support/operator";

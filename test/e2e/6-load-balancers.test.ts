@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { defaultServices } from "../../settings/schema";
 import { kubectl, namespace, up } from "../support/cloud";
 import { as, createMember, deleteMember, type Member } from "../support/member";

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { Resolver } from "node:dns/promises";
 import { after, before, test } from "node:test";
-import { buildImages } from "../../local/images";
+import { buildImages } from "../../images";
 import { pushImages } from "../../local/node/registry";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { defaultServices } from "../../settings/schema";
 import { eventually, kubectlJson, mariadb, namespace, openstack, secret, up } from "../support/cloud";
 import { project } from "../support/preview";

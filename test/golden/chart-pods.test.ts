@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { WorkloadValues } from "../../components/openstack/values";
+import type { WorkloadValues } from "../../components/service/values";
 import { find, kinds, least, render, withApi, worker } from "../support/plain-chart";
 
 test("pods that keep their names have volumes of their own, and one is replaced at a time", async () => {

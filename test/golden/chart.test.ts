@@ -3,8 +3,8 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { serviceValues } from "../../components/openstack/service-values";
-import type { ServiceValues, WorkloadValues } from "../../components/openstack/values";
+import { serviceValues } from "../../components/service/service-values";
+import type { ServiceValues, WorkloadValues } from "../../components/service/values";
 import {
   api,
   chart,

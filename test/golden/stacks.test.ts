@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { stringify } from "yaml";
-import { hashOf } from "../../local/cache";
+import { hashOf } from "../../lib/cache";
 import { serviceNames } from "../../settings/schema";
 import { everything, previewSteps, type Step } from "../support/preview";
 

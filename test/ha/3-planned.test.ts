@@ -1,5 +1,5 @@
 import { test } from "node:test";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { eventually, kubectl, kubectlJson, namespace, up } from "../support/cloud";
 import { allPodsAreReady, databasePods, node, nodes, otherName } from "../support/ha/cluster";
 import { drill } from "../support/ha/drill";

@@ -41,7 +41,7 @@ test("As many connections as the database takes are open and used, and nobody no
     await connection.end();
     return Object.values((rows as Record<string, string>[])[0]!).map(Number);
   };
-  // The rest is what the rule about connections reserves: components/openstack/rules/database.ts.
+  // The rest is what the rule about connections reserves: components/service/rules/database.ts.
   const reserve = 20;
   const act = async () => {
     const [most] = await numbers("SELECT @@max_connections");

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { objectStore } from "../../local/node/object-store";
 import { pidOf } from "../../local/node/process";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { eventually, openstack, up } from "../support/cloud";
 import { project } from "../support/preview";
 

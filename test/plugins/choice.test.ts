@@ -3,8 +3,8 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { project } from "../../local/paths";
-import { run } from "../../local/run";
+import { project } from "../../lib/paths";
+import { run } from "../../lib/run";
 
 test("A cloud goes on with the Pulumi that made it when another one comes on PATH", async () => {
   const folder = mkdtempSync(join(tmpdir(), "genestack-choice-"));

@@ -3,8 +3,8 @@ import { spawn } from "node:child_process";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
-import { childrenOf } from "../../local/process-id";
-import type { RunResult } from "../../local/run";
+import { childrenOf } from "../../lib/process-id";
+import type { RunResult } from "../../lib/run";
 import { changes, eventually } from "../support/cloud";
 import { inSandbox, plainProject, type Sandbox } from "../support/sandbox";
 

@@ -4,8 +4,8 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { generateLoad } from "../../local/load/generator";
-import { project } from "../../local/paths";
-import { attempt } from "../../local/run";
+import { project } from "../../lib/paths";
+import { attempt } from "../../lib/run";
 
 test("The load generator's tests pass, against a cloud of their own", async () => {
   // The flags of the build, so that what it has compiled serves here too.

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { keystone } from "../../components/openstack/keystone";
-import { serviceValues } from "../../components/openstack/service-values";
+import { serviceValues } from "../../components/service/service-values";
 import { unpackHaproxy } from "../support/haproxy";
 import { around } from "../unit/openstack/around";
 

@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { project } from "../../local/paths";
-import { run } from "../../local/run";
+import { project } from "../../lib/paths";
+import { run } from "../../lib/run";
 import { installPackage } from "../support/package";
 
 /* The package of the project in an empty folder, with the program that docs/own-program.md shows. */

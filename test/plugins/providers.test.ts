@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { project } from "../../local/paths";
-import { attempt } from "../../local/run";
+import { project } from "../../lib/paths";
+import { attempt } from "../../lib/run";
 
 test("The tests beside the sources of the providers pass", async () => {
   // The flags of the build, so that what it has compiled serves here too.

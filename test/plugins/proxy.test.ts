@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test, type TestContext } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { programText } from "../../components/openstack/program";
+import { programText } from "../../components/service/program";
 import { unpackHaproxy } from "../support/haproxy";
 import { send } from "../support/requests";
 

@@ -4,13 +4,13 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { digestOf } from "../../local/images/archive";
+import { digestOf } from "../../images/archive";
 import { publishedManifest } from "../../cli/images/mirror";
 import { pushImage } from "../../cli/images/push";
-import { manifestOf } from "../../local/images/skopeo";
+import { manifestOf } from "../../images/skopeo";
 import { digestsOf } from "../../cli/images/update";
-import { writeArchive } from "../../local/images/oci";
-import { run } from "../../local/run";
+import { writeArchive } from "../../images/oci";
+import { run } from "../../lib/run";
 import { freePort, password, type Registry, startRegistry } from "../support/registry";
 import { run as genestack } from "../unit/cli/run";
 

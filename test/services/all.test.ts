@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { before, test } from "node:test";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { versions } from "../../releases/versions";
 import type { ServiceName } from "../../settings/schema";
 import { inNewPage, openBrowser, screenshot } from "../support/browser";

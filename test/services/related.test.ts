@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { before, test } from "node:test";
 import { connect } from "node:tls";
-import { python } from "../../components/openstack/program";
+import { python } from "../../components/service/program";
 import { inNewPage, openBrowser } from "../support/browser";
 import { endpoints, eventually, kubectl, namespace, secret } from "../support/cloud";
 import { logIntoHorizon } from "../support/dashboards";

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { network } from "../../local/node/node";
-import { run } from "../../local/run";
-import { buildGo } from "../../local/tools/go";
+import { run } from "../../lib/run";
+import { buildGo } from "../../images/tools/go";
 import { selfSigned } from "./certificate";
 
 /** An authority that speaks ACME, at the address of the local cluster: Pebble, which Let's Encrypt makes for tests. */

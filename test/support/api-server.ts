@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { kubeconfig as localKubeconfig } from "../../local/kubeconfig";
 import { apiServer } from "../../local/node/node";
 import { pki } from "../../local/node/pki";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { eventually } from "./cloud";
 
 export interface ApiServer {

@@ -2,8 +2,8 @@ import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import puppeteer, { type Browser, type Page } from "puppeteer-core";
 import { authorityFile } from "../../local/authorities";
-import { state } from "../../local/paths";
-import { run } from "../../local/run";
+import { state } from "../../lib/paths";
+import { run } from "../../lib/run";
 import { project } from "./preview";
 
 /** Where pictures of pages go. */
@@ -14,7 +14,7 @@ const patience = 120_000;
 
 /** A real browser without a window, which trusts the authorities that a user has given it: that of the cloud. */
 export async function openBrowser(): Promise<Browser> {
-  await run("sh", [join(project, "local/prerequisites.sh"), "browser"], { timeout: 600 });
+  await run("sh", [join(project, "lib/prerequisites.sh"), "browser"], { timeout: 600 });
   const home = join(state, "browser");
   const database = join(home, ".pki", "nssdb");
   rmSync(home, { recursive: true, force: true });

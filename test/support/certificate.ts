@@ -1,5 +1,5 @@
 import { connect, type PeerCertificate } from "node:tls";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 
 /**
  * A certificate that vouches for itself, as PEM, for two days.

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { attempt, run, type RunResult } from "../../local/run";
+import { attempt, run, type RunResult } from "../../lib/run";
 import { make } from "./cloud";
 import { project } from "./preview";
 

@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
-import { attempt, run, type RunResult } from "../../local/run";
+import { attempt, run, type RunResult } from "../../lib/run";
 import { type Overlay, project } from "./preview";
 import { stackFolder } from "./stack-copy";
 

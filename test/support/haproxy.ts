@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { buildImages } from "../../local/images";
-import { registry } from "../../local/images/definitions";
-import { run } from "../../local/run";
+import { buildImages } from "../../images";
+import { registry } from "../../images/definitions";
+import { run } from "../../lib/run";
 import { images } from "../../releases/images";
 
 /** Unpacks the HAProxy image into a folder, and returns the command that runs it there with the image's own libraries. */
 export async function unpackHaproxy(folder: string): Promise<[string, ...string[]]> {
-  const [, image] = await buildImages([images(registry).haproxy]);
+  const [image] = await buildImages([images(registry).haproxy]);
   await run("tar", ["-xf", image!.archive, "-C", folder]);
   const blob = ({ digest }: { digest: string }) => join(folder, "blobs", ...digest.split(":"));
   const read = (file: string) => JSON.parse(readFileSync(file, "utf8"));

@@ -1,5 +1,5 @@
 import { readFileSync, readdirSync } from "node:fs";
-import { attempt, run } from "../../local/run";
+import { attempt, run } from "../../lib/run";
 import { project } from "./preview";
 
 /** What a cluster leaves in the kernel: processes, mounts, devices, interfaces, rules, ipsets, network namespaces, cgroups. */

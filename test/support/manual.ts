@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { project } from "../../local/paths";
+import { project } from "../../lib/paths";
 
 /** All Markdown files, from the project's root. */
 export const pages = execFileSync("git", ["ls-files", "*.md"], { cwd: project, encoding: "utf8" })

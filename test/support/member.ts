@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { attempt, run, type RunResult } from "../../local/run";
+import { attempt, run, type RunResult } from "../../lib/run";
 import { openstack } from "./cloud";
 import { project } from "./preview";
 

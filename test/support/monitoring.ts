@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
-import { monitoringNamespace } from "../../components/namespace";
+import { monitoringNamespace } from "../../components/infrastructure/namespace";
 import { network } from "../../local/node/node";
 import { eventually, kubectl, kubectlJson } from "./cloud";
 

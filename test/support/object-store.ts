@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { objectsFor, objectStore, prepareStore, storeProcess } from "../../local/node/object-store";
-import { buildGo } from "../../local/tools/go";
+import { buildGo } from "../../images/tools/go";
 import { objectStore as program } from "../../local/tools";
 import { eventually } from "./cloud";
 

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseDocument } from "yaml";
-import { restartWorkloads } from "../../local/restart";
-import { run } from "../../local/run";
+import { restartWorkloads } from "../../cli/restart";
+import { run } from "../../lib/run";
 import { kubectlJson, namespace, openstack } from "./cloud";
 import { copyStackFiles, stackFolder } from "./stack-copy";
 

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { pythonOf } from "../../local/catalogue/environments";
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { catalogue } from "../../releases/catalogue/catalogue";
 import { files } from "../../local/catalogue/files";
 import type { Component } from "../../releases/versions";

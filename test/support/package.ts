@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { project } from "../../local/paths";
-import { run } from "../../local/run";
+import { project } from "../../lib/paths";
+import { run } from "../../lib/run";
 
 /** Packs the project as npm would publish it, and installs that in an empty folder. */
 export async function installPackage(folder: string): Promise<void> {

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { parseAllDocuments } from "yaml";
 import { DEFAULT_KUBE_VERSION, type KubeObject } from "../../components/chart";
-import type { WorkloadValues } from "../../components/openstack/values";
-import { attempt } from "../../local/run";
+import type { WorkloadValues } from "../../components/service/values";
+import { attempt } from "../../lib/run";
 import { project } from "./preview";
 
 /* charts/openstack-service with plain helm, as someone uses it who has no Pulumi. */

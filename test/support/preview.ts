@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
-import { project } from "../../local/paths";
-import type { RunResult } from "../../local/run";
+import { project } from "../../lib/paths";
+import type { RunResult } from "../../lib/run";
 import { serviceNames } from "../../settings/schema";
 import { inSandbox } from "./sandbox";
 

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { state } from "../../local/paths";
+import { state } from "../../lib/paths";
 
 /** Empty once the process has ended. */
 function read(pid: number, file: string): string {

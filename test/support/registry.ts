@@ -4,8 +4,8 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { registryConfig } from "../../local/node/registry";
-import { project } from "../../local/paths";
-import { run } from "../../local/run";
+import { project } from "../../lib/paths";
+import { run } from "../../lib/run";
 
 /** A container registry on the loopback, empty at first. */
 export interface Registry {
@@ -21,7 +21,7 @@ export const password = "correct";
 
 /** Starts Debian's docker-registry, for which one has to log in. It keeps its images in a folder of its own. */
 export async function startRegistry(): Promise<Registry> {
-  await run("sh", [join(project, "local/prerequisites.sh"), "registry-server"], { timeout: 600 });
+  await run("sh", [join(project, "lib/prerequisites.sh"), "registry-server"], { timeout: 600 });
   const folder = mkdtempSync(join(tmpdir(), "genestack-registry-"));
   const host = `127.0.0.1:${await freePort()}`;
   const users = join(folder, "htpasswd");

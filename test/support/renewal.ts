@@ -1,4 +1,4 @@
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { startLoop } from "./client-loop";
 import { eventually, kubectlJson, namespace } from "./cloud";
 

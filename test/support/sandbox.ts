@@ -2,9 +2,9 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writ
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
-import { backendUrl } from "../../local/environment";
-import { project } from "../../local/paths";
-import { attempt, type RunResult } from "../../local/run";
+import { backendUrl } from "../../lib/file-backend";
+import { project } from "../../lib/paths";
+import { attempt, type RunResult } from "../../lib/run";
 
 const { name, runtime, main } = parse(readFileSync(join(project, "Pulumi.yaml"), "utf8"));
 

@@ -1,4 +1,4 @@
-import { buildImages } from "../../local/images";
+import { buildImages } from "../../images";
 import { pushImages } from "../../local/node/registry";
 import { listConfig, settingsFrom } from "../../local/stack";
 import { imagesOf } from "../../settings/images";

@@ -1,6 +1,6 @@
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { project } from "../../local/paths";
+import { project } from "../../lib/paths";
 
 /** The Pulumi project whose stack files the tests of this process use. */
 export let stackFolder = project;

@@ -1,4 +1,4 @@
-import { run } from "../../local/run";
+import { run } from "../../lib/run";
 import { eventually } from "./cloud";
 import { as, type Member, tryAs } from "./member";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { project } from "../../local/paths";
+import { project } from "../../lib/paths";
 import { outputPattern, pages, textOf } from "../support/manual";
 
 const proseOf = (page: string) => textOf(page).replace(/```[^]*?```/g, "");

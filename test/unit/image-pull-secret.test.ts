@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type * as pulumi from "@pulumi/pulumi";
 import type { KubeObject } from "../../components/chart";
 import { describe, isBuiltIn } from "../../components/chart/object";
-import { pullImages, pullSecret, withPullSecret } from "../../components/image-pull-secret";
+import { pullImages, pullSecret, withPullSecret } from "../../components/install/image-pull-secret";
 import { readSettings } from "../../settings/read";
 import { goldenObjects, stacks } from "../support/golden";
 

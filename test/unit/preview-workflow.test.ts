@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { parse } from "yaml";
-import { attempt } from "../../local/run";
+import { attempt } from "../../lib/run";
 
 interface Step {
   id?: string;

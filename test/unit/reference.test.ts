@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import Ajv from "ajv";
 import { parse } from "yaml";
-import { project } from "../../local/paths";
+import { project } from "../../lib/paths";
 import { generatedFiles } from "../../local/reference";
 import { descriptions, readSchema } from "../../local/reference/settings";
 import { stackSchema } from "../../local/reference/stack-schema";

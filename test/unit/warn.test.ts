@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as pulumi from "@pulumi/pulumi";
 import type {} from "@pulumi/pulumi/runtime/state"; // its globals
-import { warn } from "../../components/warn";
+import { warn } from "../../components/chart/warn";
 
 /** What the engine is told while a program runs, with the URN that it is about. */
 async function messages(program: () => Promise<void>): Promise<string[]> {

@@ -44,7 +44,7 @@ export const definitions = z
   .partial();
 export type Definitions = z.output<typeof definitions>;
 
-/** How long Gnocchi keeps what is measured, and in which steps: made by programs/ceilometer_resources.py. */
+/** How long Gnocchi keeps what is measured, and in which steps: made by scripts/ceilometer_resources.py. */
 export const archivePolicy = {
   name: "openstack",
   aggregation_methods: ["mean", "rate:mean"],

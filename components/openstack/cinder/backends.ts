@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { z } from "zod";
-import { anySize } from "../../quantities";
-import { environmentName, type Configuration, type Groups } from "../configuration";
-import { PROGRAMS } from "../program";
-import { type Access, ceph, cephPool } from "../storage";
-import type { EnvValues } from "../values";
+import { anySize } from "../../../lib/quantities";
+import { environmentName, type Configuration, type Groups } from "../../service/configuration";
+import { PROGRAMS } from "../../service/program";
+import { type Access, ceph, cephPool } from "../../service/storage";
+import type { EnvValues } from "../../service/values";
 
 const labels = z.record(z.string(), z.string());
 
@@ -172,7 +172,7 @@ function driver(name: string, chosen: VolumeBackend): Omit<Backend, "cachesImage
 const mountPoint = (share: string) => `/var/lib/cinder/mnt/${createHash("md5").update(share).digest("hex")}`;
 
 /**
- * The driver for NFS: programs/cinder_nfs.py. It makes no snapshots while it asks no command to run as root. All commands are run
+ * The driver for NFS: scripts/cinder_nfs.py. It makes no snapshots while it asks no command to run as root. All commands are run
  * by the pod's own user either way: programs/sudo.
  */
 const filesDriver = {

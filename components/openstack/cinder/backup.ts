@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { anySize } from "../../quantities";
-import { environmentName } from "../configuration";
-import { type Access, ceph, cephPool, s3, s3Bucket } from "../storage";
+import { anySize } from "../../../lib/quantities";
+import { environmentName } from "../../service/configuration";
+import { type Access, ceph, cephPool, s3, s3Bucket } from "../../service/storage";
 
 /** Where backups of volumes lie. */
 export const volumeBackup = z.discriminatedUnion("type", [

@@ -12,7 +12,7 @@ export const prices = z.record(
 );
 export type Prices = z.output<typeof prices>;
 
-/** Whether a price names a volume type by its ID, which programs/rating_prices.py looks up in Cinder. */
+/** Whether a price names a volume type by its ID, which scripts/rating_prices.py looks up in Cinder. */
 export function namesVolumeTypeIds(given: Prices = {}): boolean {
   const price = given["volume.size"];
   const types = typeof price === "object" ? Object.keys(price.volume_type ?? {}) : [];

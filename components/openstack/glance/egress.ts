@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
-import type { Groups } from "../configuration";
-import { type Access, endpointPort, together } from "../storage";
+import type { Groups } from "../../service/configuration";
+import { type Access, endpointPort, together } from "../../service/storage";
 import { type ImageStore, type ImageStores, store } from "./stores";
 
 /*

@@ -1,5 +1,5 @@
-import { UserError } from "../../error";
-import type { Groups, OptionValue } from "../configuration";
+import { UserError } from "../../../lib/error";
+import type { Groups, OptionValue } from "../../service/configuration";
 import type { ImageStores } from "./stores";
 
 /*

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { isCidr } from "../../cidr";
-import { environmentName, type Groups } from "../configuration";
-import { type Access, ceph, cephPool, s3, s3Bucket } from "../storage";
+import { isCidr } from "../../../lib/cidr";
+import { environmentName, type Groups } from "../../service/configuration";
+import { type Access, ceph, cephPool, s3, s3Bucket } from "../../service/storage";
 
 /**
  * Address ranges of an object store, to which the NetworkPolicy limits its ports. An empty list means that it is on the

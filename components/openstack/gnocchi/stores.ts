@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { environmentName, type Groups } from "../configuration";
-import type { Claim } from "../description";
-import { type Access, ceph, cephPool, s3, s3Bucket } from "../storage";
+import { environmentName, type Groups } from "../../service/configuration";
+import type { Claim } from "../../service/description";
+import { type Access, ceph, cephPool, s3, s3Bucket } from "../../service/storage";
 
 /** What holds measures. */
 export const measureStore = z.discriminatedUnion("type", [

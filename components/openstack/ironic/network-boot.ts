@@ -1,7 +1,7 @@
-import { environmentName } from "../configuration";
-import type { ServiceDescription, Workload } from "../description";
-import { keysRules } from "../keys";
-import { pythonCommand } from "../program";
+import { environmentName } from "../../service/configuration";
+import type { ServiceDescription, Workload } from "../../service/description";
+import { keysRules } from "../../service/keys";
+import { pythonCommand } from "../../service/program";
 import type { MachineNetwork } from "./settings";
 
 /** Has the network's id. Its name would not do: any project could make a second network of that name. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { placeIn, subnet } from "../../subnet";
+import { placeIn, subnet } from "../../../lib/subnet";
 
 const address = z.ipv4("an IPv4 address such as 10.1.0.1");
 

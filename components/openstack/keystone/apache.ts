@@ -1,4 +1,4 @@
-import { portBehindProxy } from "../program";
+import { portBehindProxy } from "../../service/program";
 import type { IdentityProvider, IdentityProviders } from "./identity-providers";
 
 /*
@@ -6,7 +6,7 @@ import type { IdentityProvider, IdentityProviders } from "./identity-providers";
  * for the module takes one per host. https://github.com/OpenIDC/mod_auth_openidc
  */
 
-/** Where Apache's container has the Secrets of the providers, and what programs/apache.sh makes of them. */
+/** Where Apache's container has the Secrets of the providers, and what scripts/apache.sh makes of them. */
 export const folders = { secrets: "/run/providers", complete: "/run/apache" };
 
 const portOf = (index: number): number => 25000 + index;
@@ -33,7 +33,7 @@ const modules = [
   "auth_openidc",
 ];
 
-/** The configuration of Apache before an API on `port`. programs/apache.sh writes the clients' secrets beside it. */
+/** The configuration of Apache before an API on `port`. scripts/apache.sh writes the clients' secrets beside it. */
 export function apacheConfiguration(providers: IdentityProviders, publicUrl: string, port: number): string {
   const { protocol, host } = new URL(publicUrl);
   return `DefaultRuntimeDir /tmp

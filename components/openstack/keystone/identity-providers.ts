@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { UserError } from "../../error";
-import type { Configuration } from "../configuration";
-import type { ServiceDescription, Workload } from "../description";
-import { environment, noClients, PROGRAMS, programText, pythonCommand } from "../program";
-import { administrator } from "../registration";
+import { UserError } from "../../../lib/error";
+import type { Configuration } from "../../service/configuration";
+import type { ServiceDescription, Workload } from "../../service/description";
+import { environment, noClients, PROGRAMS, programText, pythonCommand } from "../../service/program";
+import { administrator } from "../../service/registration";
 import { apacheConfiguration, folders, proxyRules } from "./apache";
 import { domainName } from "./ldap-domains";
 
@@ -226,7 +226,7 @@ export function federation(
 
 const portOf = (url: string): number => Number(new URL(url).port || 443);
 
-/** What programs/identity_providers.py makes sure of. */
+/** What scripts/identity_providers.py makes sure of. */
 function registrationOf(providers: IdentityProviders): string {
   const wanted = Object.entries(providers).map(([name, provider]) => {
     const domain = domainOf(name, provider);

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import type { Config } from "../../../releases/catalogue/types";
-import type { Groups } from "../configuration";
-import type { Pod } from "../description";
-import { pythonCommand } from "../program";
+import type { Groups } from "../../service/configuration";
+import type { Pod } from "../../service/description";
+import { pythonCommand } from "../../service/program";
 
 /*
  * Domains whose people are in LDAP, each with a file of its own:
@@ -55,7 +55,7 @@ export interface LdapDomain extends Pick<z.output<typeof ldapDomain>, "secret"> 
 
 export type LdapDomains = Record<string, LdapDomain>;
 
-/** Where Keystone looks for the files of domains: programs/ldap_domains.py writes them there, passwords included. */
+/** Where Keystone looks for the files of domains: scripts/ldap_domains.py writes them there, passwords included. */
 const complete = "/run/keystone/domains";
 
 /** Where that program finds the Secrets, each in a folder named as the domain. */

@@ -1,11 +1,11 @@
 import { config } from "../../../releases/catalogue/types";
-import { environmentName } from "../configuration";
-import type { ServiceDescription } from "../description";
+import { environmentName } from "../../service/configuration";
+import type { ServiceDescription } from "../../service/description";
 import type { LibvirtCompute } from "../nova/compute";
 import { readOnlySocket } from "../nova/libvirt";
 import { libvirtReader, readOnlyUri } from "../nova/libvirt-reader";
-import { environment } from "../program";
-import { serviceLogin } from "../shared-config";
+import { environment } from "../../service/program";
+import { serviceLogin } from "../../service/shared-config";
 
 export interface InstanceMonitorArgs extends Pick<LibvirtCompute, "nodes"> {
   /** Image with masakari-monitors. */

@@ -1,11 +1,11 @@
 import { config } from "../../../releases/catalogue/types";
-import type { NeutronSurroundings } from "../neutron";
-import { authorityFile } from "../internal-tls";
-import { environment } from "../program";
-import { originOf } from "../service-url";
-import type { Network } from "./network";
-import { ovnLogin } from "./ovn-client";
-import { openvswitchFolder } from "./ovn-values";
+import type { NeutronSurroundings } from "./index";
+import { authorityFile } from "../../service/internal-tls";
+import { environment } from "../../service/program";
+import { originOf } from "../../service/service-url";
+import type { Network } from "../ovn/network";
+import { ovnLogin } from "../ovn/ovn-client";
+import { openvswitchFolder } from "../ovn/ovn-values";
 
 /** Those of Neutron's own that OVN does: https://docs.openstack.org/neutron/latest/ovn/gaps.html says which it does not. */
 const servicePlugins = ["ovn-router", "qos", "trunk", "segments", "port_forwarding", "log"];

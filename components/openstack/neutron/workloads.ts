@@ -1,12 +1,12 @@
-import { environmentName } from "../configuration";
-import { type Pod, type Workload, wsgi } from "../description";
-import type { NeutronSurroundings } from "../neutron";
-import { connectedTo } from "../pod-values";
-import { environment, pythonCommand } from "../program";
-import { agentNodes } from "./agent-nodes";
+import { environmentName } from "../../service/configuration";
+import { type Pod, type Workload, wsgi } from "../../service/description";
+import type { NeutronSurroundings } from "./index";
+import { connectedTo } from "../../service/pod-values";
+import { environment, pythonCommand } from "../../service/program";
+import { agentNodes } from "../ovn/agent-nodes";
 import { requestsPerWorker } from "./config";
-import { ovnClient, withOvnAddresses } from "./ovn-client";
-import { identityVolume, openvswitchFolder, ovnIdentity, ovnPorts } from "./ovn-values";
+import { ovnClient, withOvnAddresses } from "../ovn/ovn-client";
+import { identityVolume, openvswitchFolder, ovnIdentity, ovnPorts } from "../ovn/ovn-values";
 
 const files = ["neutron.conf", "ml2_conf.ini"];
 const withFiles = files.map((file) => `--config-file=/etc/neutron/${file}`);

@@ -1,8 +1,8 @@
 import { type Config, config } from "../../../releases/catalogue/types";
-import { environmentName } from "../configuration";
-import type { ServiceDescription } from "../description";
-import { untilListening } from "../await-connections";
-import { serviceLogin } from "../shared-config";
+import { environmentName } from "../../service/configuration";
+import type { ServiceDescription } from "../../service/description";
+import { untilListening } from "../../service/await-connections";
+import { serviceLogin } from "../../service/shared-config";
 import { novaCompute } from "./compute";
 
 const file = "nova-ironic.conf";

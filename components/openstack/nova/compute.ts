@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { type Config, config } from "../../../releases/catalogue/types";
-import type { Groups } from "../configuration";
-import { consumer, type Workload } from "../description";
-import { helperPath, helperVolume } from "../helpers";
-import { environment, PROGRAMS, python } from "../program";
-import type { EnvValues } from "../values";
+import type { Groups } from "../../service/configuration";
+import { consumer, type Workload } from "../../service/description";
+import { helperPath, helperVolume } from "../../service/helpers";
+import { environment, PROGRAMS, python } from "../../service/program";
+import type { EnvValues } from "../../service/values";
 import { libvirt, nodeVolumes, readOnlySocket, socket } from "./libvirt";
 import {
   filesSidecar,
@@ -238,7 +238,7 @@ export function computeOptions(compute: Compute): { DEFAULT: Groups[string] } {
         ...(serversMove(compute) ? {} : { allow_resize_to_same_host: true }),
       },
       libvirt: {
-        // Where it depends on the node, programs/nova-compute.sh says it.
+        // Where it depends on the node, scripts/nova-compute.sh says it.
         ...(compute.virtType === "auto" ? {} : { virt_type: compute.virtType ?? "kvm" }),
         // MiB of translated code that each emulated server keeps: by default it is as much again as a small one has.
         ...(compute.virtType === "auto" || compute.virtType === "qemu" ? { tb_cache_size: 32 } : {}),

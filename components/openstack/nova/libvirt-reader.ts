@@ -1,4 +1,4 @@
-import type { Workload } from "../description";
+import type { Workload } from "../../service/description";
 import { usualNodes } from "./compute";
 import { readOnlySocket, sockets } from "./libvirt";
 

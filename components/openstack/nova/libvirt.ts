@@ -1,9 +1,9 @@
-import type { Workload } from "../description";
-import { programs } from "../program";
+import type { Workload } from "../../service/description";
+import { programs } from "../../service/program";
 import type { LibvirtCompute } from "./compute";
 import { certificatesVolume, migrationNetworkEnv, serversMove } from "./migration";
 
-/** Ports of consoles on a node, below those of the Kubernetes API: remote_display_port_min, _max in programs/libvirt.sh. */
+/** Ports of consoles on a node, below those of the Kubernetes API: remote_display_port_min, _max in scripts/libvirt.sh. */
 export const consolePorts: [number, number] = [5900, 6399];
 
 /** Where libvirtd listens. */

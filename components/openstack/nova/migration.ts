@@ -1,8 +1,8 @@
 import type { Config } from "../../../releases/catalogue/types";
-import type { Pod, Workload } from "../description";
-import { keysRules } from "../keys";
-import { PROGRAMS, pythonCommand } from "../program";
-import type { EnvValues, VolumeValues } from "../values";
+import type { Pod, Workload } from "../../service/description";
+import { keysRules } from "../../service/keys";
+import { PROGRAMS, pythonCommand } from "../../service/program";
+import type { EnvValues, VolumeValues } from "../../service/values";
 import type { Compute, LibvirtCompute } from "./compute";
 
 /*
@@ -14,7 +14,7 @@ import type { Compute, LibvirtCompute } from "./compute";
 export const serversMove = (compute: Compute): boolean =>
   compute.driver === "libvirt" && !compute.fileBackends?.length;
 
-/** Part of the service's name for the Secret by which nodes know each other: programs/certificates.py. */
+/** Part of the service's name for the Secret by which nodes know each other: scripts/certificates.py. */
 export const certificates = "node-certificates";
 const secret = `nova-${certificates}`;
 
@@ -39,7 +39,7 @@ export const certificatesJob = (compute: LibvirtCompute): Pod => ({
 
 const folder = "/var/lib/nova/instances";
 
-/** Takes and gives the files of servers: programs/server_files.py. */
+/** Takes and gives the files of servers: scripts/server_files.py. */
 export const filesSidecar: NonNullable<Workload["sidecars"]>[string] = {
   command: pythonCommand("server_files.py", "serve", "$(NODE_IP)"),
   env: [{ name: "NODE_IP", field: "status.hostIP" }],

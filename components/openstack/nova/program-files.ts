@@ -1,5 +1,5 @@
-import type { OptionValue } from "../configuration";
-import type { OwnGroups } from "../description";
+import type { OptionValue } from "../../service/configuration";
+import type { OwnGroups } from "../../service/description";
 
 /*
  * Options that only one kind of program reads get a file of their own, so that changing them restarts nothing else. The lists

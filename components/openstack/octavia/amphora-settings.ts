@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { subnet } from "../../subnet";
+import { subnet } from "../../../lib/subnet";
 
 /** Load balancers that are servers with HAProxy: they know HTTP and TLS, which OVN's do not. */
 export const amphoraSettings = z.strictObject({

@@ -1,17 +1,17 @@
 import { type Config, config } from "../../../releases/catalogue/types";
-import { addressAt } from "../../subnet";
-import { environmentName } from "../configuration";
-import { consumer, type Pod, type ServiceDescription, type Workload } from "../description";
-import { keysRules } from "../keys";
-import { openvswitchFolder } from "../neutron/ovn-values";
-import type { OctaviaSurroundings } from "../octavia";
-import { environment, pythonCommand } from "../program";
-import { greenPool } from "../shared-config";
-import { valkey } from "../valkey";
-import type { EnvValues } from "../values";
+import { addressAt } from "../../../lib/subnet";
+import { environmentName } from "../../service/configuration";
+import { consumer, type Pod, type ServiceDescription, type Workload } from "../../service/description";
+import { keysRules } from "../../service/keys";
+import { openvswitchFolder } from "../ovn/ovn-values";
+import type { OctaviaSurroundings } from "./index";
+import { environment, pythonCommand } from "../../service/program";
+import { greenPool } from "../../service/shared-config";
+import { valkey } from "../../service/valkey";
+import type { EnvValues } from "../../service/values";
 import type { Amphora } from "./amphora-settings";
 
-/** What controllers and amphorae know each other by: programs/amphora_certificates.py fills it. */
+/** What controllers and amphorae know each other by: scripts/amphora_certificates.py fills it. */
 export const amphoraSecret = "octavia-amphora";
 
 const certificates = "/etc/amphora";

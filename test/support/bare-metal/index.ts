@@ -2,11 +2,11 @@ import { spawn } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { cached, hashOf } from "../../../local/cache";
-import { installPackages } from "../../../local/images/uv";
+import { cached, hashOf } from "../../../lib/cache";
+import { installPackages } from "../../../images/uv";
 import { virtualises } from "../../../local/node-features";
-import { requirements } from "../../../local/paths";
-import { run } from "../../../local/run";
+import { testLock } from "../locks";
+import { run } from "../../../lib/run";
 import { project } from "../preview";
 import { machineInterface } from "./network";
 
@@ -26,7 +26,7 @@ export const diskSize = 5 * 2 ** 30;
 
 /** @param address of this machine, at which the cloud's pods reach it */
 export async function startMachine(address: string): Promise<Machine> {
-  await run("sh", [join(project, "local/prerequisites.sh"), "bare-metal"], { timeout: 600 });
+  await run("sh", [join(project, "lib/prerequisites.sh"), "bare-metal"], { timeout: 600 });
   const folder = mkdtempSync(join(tmpdir(), "genestack-machine-"));
   writeFileSync(join(folder, "disk"), "");
   // Ironic writes to none of less than 4 GiB.
@@ -58,7 +58,7 @@ export async function startMachine(address: string): Promise<Machine> {
 
 /** A Python with sushy-tools. */
 async function emulator(): Promise<string> {
-  const lock = join(requirements, "sushy-tools-2.2.txt");
+  const lock = `${testLock("sushy-tools-2.2")}.txt`;
   const folder = await cached("sushy-tools", hashOf({ paths: [lock] }), "install sushy-tools", (draft) =>
     installPackages(join(draft, "venv"), ["--require-hashes", "--requirements", lock]),
   );

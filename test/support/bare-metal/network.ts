@@ -1,4 +1,4 @@
-import { attempt, run } from "../../../local/run";
+import { attempt, run } from "../../../lib/run";
 
 /* The site's switch and router: a bridge of this machine, with one cable to the node's Open vSwitch and one to QEMU. */
 

@@ -1,12 +1,12 @@
 import { join } from "node:path";
-import { cached, hashOf } from "../../../local/cache";
-import { layerOf } from "../../../local/images/archive";
-import { debianImage } from "../../../local/images/debian-image";
-import { pythonImage } from "../../../local/images/definitions";
-import { requirements } from "../../../local/paths";
-import { run } from "../../../local/run";
+import { cached, hashOf } from "../../../lib/cache";
+import { layerOf } from "../../../images/archive";
+import { debianImage } from "../../../images/debian-image";
+import { pythonImage } from "../../../images/definitions";
+import { testLock } from "../locks";
+import { run } from "../../../lib/run";
 
-const lock = "ironic-python-agent-9.11";
+const lock = testLock("ironic-python-agent-9.11");
 
 /** What Ironic starts on machines, with the programs that it calls there. */
 const image = pythonImage({
@@ -26,7 +26,7 @@ export async function deployRamdisk(): Promise<{ kernel: string; ramdisk: string
   const init = join(__dirname, "init");
   const hash = hashOf({
     texts: [JSON.stringify(image)],
-    paths: [script, init, join(requirements, `${lock}.txt`)],
+    paths: [script, init, `${lock}.txt`],
   });
   const folder = await cached("deploy-ramdisk", hash, "build Ironic's ramdisk", async (draft) => {
     const archive = await debianImage(image);

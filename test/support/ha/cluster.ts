@@ -1,6 +1,6 @@
 import { clusterNodes } from "../../../local/node/node";
 import { isReady } from "../../../local/node/pods";
-import { run } from "../../../local/run";
+import { run } from "../../../lib/run";
 import { kubectl, kubectlJson, namespace } from "../cloud";
 
 /* What drills ask of the local cluster of three nodes, and do to it. */

@@ -1,4 +1,4 @@
-import { messageOf } from "../../../components/error";
+import { messageOf } from "../../../lib/error";
 import { sleep } from "../../../local/node/process";
 
 /** One call of a client; times are milliseconds since the epoch. */

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { attempt } from "../../../local/run";
+import { attempt } from "../../../lib/run";
 import { secret } from "../cloud";
 import { project } from "../preview";
 

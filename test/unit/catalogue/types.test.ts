@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { libraryTypes, serviceTypes } from "../../../local/catalogue/types";
 import { allTypes } from "../../../local/catalogue/write-types";
-import { project } from "../../../local/paths";
+import { project } from "../../../lib/paths";
 import type {
   CatalogueFile,
   Groups,

@@ -3,9 +3,9 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
 import { UsageError } from "../../../cli/command";
-import { createProgram } from "../../../cli/commands";
+import { createCheckoutProgram } from "../../../local/commands";
 import { withProgress } from "../../../cli/output";
-import { project } from "../../../local/paths";
+import { project } from "../../../lib/paths";
 import { version } from "../../../package.json";
 import { run } from "./run";
 import { calls, config, give, giveLines, point, update, useStubs } from "./stubs";
@@ -14,7 +14,7 @@ import { calls, config, give, giveLines, point, update, useStubs } from "./stubs
 
 useStubs();
 
-const commands = createProgram().tree();
+const commands = createCheckoutProgram().tree();
 const wordsOf = (command: (typeof commands)[number]) => command.path().split(" ").slice(1);
 
 test("--version and -h succeed, and so does a group without its subcommand", async () => {

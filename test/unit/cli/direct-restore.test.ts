@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { beforeEach, test } from "node:test";
-import type { BackupsArgs } from "../../../components/openstack/backups";
-import { backupValues } from "../../../components/openstack/backups/values";
+import type { BackupsArgs } from "../../../components/backup";
+import { backupValues } from "../../../components/backup/values";
 import { run } from "./run";
 import {
   calls,

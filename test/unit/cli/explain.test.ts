@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { UserError } from "../../../components/error";
+import { UserError } from "../../../lib/error";
 import { run } from "./run";
 
 const explain = (...args: string[]) => run("config", "explain", ...args);

@@ -7,12 +7,12 @@ import { UsageError } from "../../../cli/command";
 import { debianPackages, goModules, packagesIn, pythonPackage } from "../../../cli/images/packages";
 import { afterPush } from "../../../cli/images/push";
 import { registryOf } from "../../../cli/images/registry";
-import { isLoopback, registryError } from "../../../local/images/skopeo";
+import { isLoopback, registryError } from "../../../images/skopeo";
 import { spdxDocument } from "../../../cli/images/spdx";
 import { originsOf, settingsOf } from "../../../cli/images/stack";
 import { digestsText, referencesToPin } from "../../../cli/images/update";
-import { writeArchive } from "../../../local/images/oci";
-import { run as execute } from "../../../local/run";
+import { writeArchive } from "../../../images/oci";
+import { run as execute } from "../../../lib/run";
 import { run } from "./run";
 
 const digest = `sha256:${"0f".repeat(32)}`;

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { printOrphans } from "../../../cli/orphans";
-import { skip } from "../openstack/programs/python";
+import { skip } from "../scripts/python";
 import { run } from "./run";
 
 /* The command's own scripts run here, on a temporary folder, with stubs of kubectl, libvirt and SQLAlchemy. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { jobsRestoreOf, restoreName } from "../../../components/openstack/backups/restore";
+import { jobsRestoreOf, restoreName } from "../../../components/backup/restore";
 import { run } from "./run";
 import { calls, config, give, giveLines, point, settings, state, useStubs, writeStack } from "./stubs";
 

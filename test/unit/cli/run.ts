@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after } from "node:test";
-import { createProgram } from "../../../cli/commands";
+import { createCheckoutProgram } from "../../../local/commands";
 
 const folder = mkdtempSync(join(tmpdir(), "genestack-cli-"));
 after(() => rmSync(folder, { recursive: true, force: true }));
@@ -21,7 +21,7 @@ export async function run(...args: string[]): Promise<{ code: number; out: strin
   console.log = (text: string) => said.out.push(text);
   console.error = (text: string) => said.err.push(text);
   try {
-    const code = await createProgram().run(args);
+    const code = await createCheckoutProgram().run(args);
     return { code, out: said.out.join("\n"), err: said.err.join("\n") };
   } finally {
     Object.assign(console, { log, error });

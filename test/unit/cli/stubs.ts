@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { after, beforeEach } from "node:test";
 import { parse, stringify } from "yaml";
 import type { PulumiUpdate } from "../../../cli/updates";
-import { project } from "../../../local/paths";
+import { project } from "../../../lib/paths";
 
 /* A Pulumi project in a temporary folder, with stubs of kubectl and pulumi that log their calls and answer from files. */
 

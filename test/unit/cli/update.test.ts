@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { withSetting } from "../../../cli/update/stack-file";
-import { project } from "../../../local/paths";
+import { project } from "../../../lib/paths";
 import { run } from "./run";
 import { calls, config, folder, give, settings, stackFile, update, useStubs, writeStack } from "./stubs";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { UserError } from "../../../components/error";
+import { UserError } from "../../../lib/error";
 import { parseYaml } from "../../../cli/config/yaml-text";
 
 /** What helm 3.20.2 prints for `{{ .Values.key }}`. */

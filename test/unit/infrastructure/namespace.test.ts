@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { namespaceObject } from "../../../components/namespace";
+import { namespaceObject } from "../../../components/infrastructure/namespace";
 import { goldenObjects, podsOf, stacks } from "../../support/golden";
 
 const enforced = (name: "openstack" | "operators") =>

@@ -14,12 +14,12 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { processId } from "../../../local/process-id";
+import { processId } from "../../../lib/process-id";
 
 const home = mkdtempSync(join(tmpdir(), "genestack-cache-"));
 process.env.XDG_CACHE_HOME = home;
 after(() => rmSync(home, { recursive: true, force: true }));
-const load = () => import("../../../local/cache");
+const load = () => import("../../../lib/cache");
 
 test("The hash of a folder follows its names and contents", async () => {
   const { hashOf } = await load();

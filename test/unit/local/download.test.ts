@@ -8,7 +8,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { after, test, type TestContext } from "node:test";
-import type { Release } from "../../../local/tools/download";
+import type { Release } from "../../../images/tools/download";
 
 const home = mkdtempSync(join(tmpdir(), "genestack-download-"));
 // Go's own cache stays where it is.
@@ -55,8 +55,8 @@ writeFileSync(join(source, "main.go"), 'package main\n\nfunc main() { println("b
 
 /** Runs the executable that `make up` would use. */
 async function outputOf(release: Release): Promise<string> {
-  const { project } = await import("../../../local/paths");
-  const { obtain } = await import("../../../local/tools/obtain");
+  const { project } = await import("../../../lib/paths");
+  const { obtain } = await import("../../../images/tools/obtain");
   const program = { name: release.name, module: relative(project, source), package: "." };
   const path = await obtain("tool", release, program);
   return execFileSync("sh", ["-c", '"$0" 2>&1', path], { encoding: "utf8" }).trim();

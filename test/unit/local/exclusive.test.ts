@@ -11,9 +11,9 @@ const project = resolve(__dirname, "../../..");
 function inCheckout(script: string, running?: object) {
   const folder = mkdtempSync(join(tmpdir(), "genestack-checkout-"));
   try {
-    for (const name of ["components", "node_modules", "tsconfig.json"])
+    for (const name of ["node_modules", "tsconfig.json"])
       symlinkSync(join(project, name), join(folder, name));
-    spawnSync("cp", ["-r", join(project, "local"), folder]);
+    spawnSync("cp", ["-r", join(project, "lib"), join(project, "local"), folder]);
     spawnSync("mkdir", [join(folder, ".genestack")]);
     if (running) writeFileSync(join(folder, ".genestack", "running.json"), JSON.stringify(running));
     writeFileSync(join(folder, "script.ts"), `import { exclusively } from "./local/exclusive";\n${script}`);

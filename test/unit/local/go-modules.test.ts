@@ -2,23 +2,24 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { project } from "../../../local/paths";
+import { project } from "../../../lib/paths";
 
 /** Not the provider and mariadb-operator, which are written for older Kubernetes libraries. */
 const modules = [
-  "go/gateway",
-  "go/helm",
-  "go/kubernetes",
-  "go/monitoring",
-  "go/network-policy",
-  "pulumi/engine",
-  "pulumi/providers",
+  "images/go/gateway",
+  "images/go/helm",
+  "images/go/monitoring",
+  "images/go/rabbitmq-operators",
+  "local/go/kubernetes",
+  "local/go/network-policy",
+  "local/pulumi/engine",
+  "local/pulumi/providers",
 ];
 
 test("The Go modules require the same version of each shared library, so that it compiles once", () => {
   const first = new Map<string, string>();
   const conflicts = modules.flatMap((module) => {
-    const text = readFileSync(join(project, "local", module, "go.mod"), "utf8");
+    const text = readFileSync(join(project, module, "go.mod"), "utf8");
     return [...text.matchAll(/^(?:\t|require )(\S+) (v\S+)/gm)].flatMap(([, path, version]) => {
       if (!first.has(path!)) first.set(path!, version!);
       return first.get(path!) === version ? [] : `${module}: ${path} ${version}, not ${first.get(path!)}`;

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { imagesToBuild } from "../../../local/images";
-import { debianImages, programImages, registry } from "../../../local/images/definitions";
-import { requirements } from "../../../local/paths";
+import { imagesToBuild } from "../../../images";
+import { debianImages, programImages, registry } from "../../../images/definitions";
+import { requirements } from "../../../lib/paths";
 import { images } from "../../../releases/images";
 import { versions, type Component } from "../../../releases/versions";
 

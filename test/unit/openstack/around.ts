@@ -1,5 +1,5 @@
-import type { ServiceDescription } from "../../../components/openstack/description";
-import type { Surroundings } from "../../../components/openstack/surroundings";
+import type { ServiceDescription } from "../../../components/service/description";
+import type { Surroundings } from "../../../components/service/surroundings";
 
 /** Surroundings of a service nova with everything, or less. */
 export function around(over: Partial<Surroundings> = {}): Surroundings {

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Cache, Database } from "../../../components/infrastructure";
-import { Backups, type BackupsArgs } from "../../../components/openstack/backups";
-import { backupValues } from "../../../components/openstack/backups/values";
-import type { PodValues } from "../../../components/openstack/values";
+import { Backups, type BackupsArgs } from "../../../components/backup";
+import { backupValues } from "../../../components/backup/values";
+import type { PodValues } from "../../../components/service/values";
 import { record, value } from "../infrastructure/record";
 
 const args: Omit<BackupsArgs, "database" | "cache"> = {

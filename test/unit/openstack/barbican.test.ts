@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { barbican } from "../../../components/openstack/barbican";
-import { serviceValues } from "../../../components/openstack/service-values";
+import { serviceValues } from "../../../components/service/service-values";
 import { around } from "./around";
 
 const description = barbican({ publicUrl: "https://key-manager.cloud.example.org" });

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { cinder } from "../../../components/openstack/cinder";
 import { undeclaredBackends, type VolumeBackend } from "../../../components/openstack/cinder/backends";
 import type { VolumeBackup } from "../../../components/openstack/cinder/backup";
-import { serviceValues } from "../../../components/openstack/service-values";
+import { serviceValues } from "../../../components/service/service-values";
 import { around } from "./around";
 
 const ceph = { user: "cinder", secret: "ceph-cinder", monitors: ["10.0.0.1", "10.0.0.2"] };

@@ -9,9 +9,9 @@ import {
   type OptionValue,
   renderFile,
   renderIni,
-} from "../../../components/openstack/configuration";
+} from "../../../components/service/configuration";
 
-import { attempt } from "../../../local/run";
+import { attempt } from "../../../lib/run";
 
 const line = (value: OptionValue) =>
   renderIni({ DEFAULT: { option: value } })

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ServiceDescription } from "../../../components/openstack/description";
-import { egressRules } from "../../../components/openstack/egress";
-import type { Surroundings } from "../../../components/openstack/surroundings";
+import type { ServiceDescription } from "../../../components/service/description";
+import { egressRules } from "../../../components/service/egress";
+import type { Surroundings } from "../../../components/service/surroundings";
 import { around, description } from "./around";
 
 /** The rules beyond those that every service has. */

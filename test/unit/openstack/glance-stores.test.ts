@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Configuration, Groups } from "../../../components/openstack/configuration";
+import type { Configuration, Groups } from "../../../components/service/configuration";
 import { glance } from "../../../components/openstack/glance";
 import { openStoreWarnings } from "../../../components/openstack/glance/egress";
 import { type ImageStore, imageStore, type ImageStores } from "../../../components/openstack/glance/stores";

@@ -4,10 +4,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { Groups } from "../../../components/openstack/configuration";
+import type { Groups } from "../../../components/service/configuration";
 import { glance } from "../../../components/openstack/glance";
 import type { ImageStores } from "../../../components/openstack/glance/stores";
-import { serviceValues } from "../../../components/openstack/service-values";
+import { serviceValues } from "../../../components/service/service-values";
 import { around } from "./around";
 
 const args = {

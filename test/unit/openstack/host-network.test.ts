@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Workload } from "../../../components/openstack/description";
-import { hostDatabasePolicies } from "../../../components/openstack/host-network";
-import { serviceValues } from "../../../components/openstack/service-values";
+import type { Workload } from "../../../components/service/description";
+import { hostDatabasePolicies } from "../../../components/service/host-network";
+import { serviceValues } from "../../../components/service/service-values";
 import { around, description } from "./around";
 
 const api = description().workloads.api!;

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { keystone } from "../../../components/openstack/keystone";
 import type { IdentityProviders } from "../../../components/openstack/keystone/identity-providers";
-import { serviceValues } from "../../../components/openstack/service-values";
+import { serviceValues } from "../../../components/service/service-values";
 import { around } from "./around";
 
 const staff = { issuer: "https://login.example.org/realms/staff", clientId: "keystone", secret: "of-staff" };
@@ -107,7 +107,7 @@ test("Apache reads clients' secrets as they are, whatever signs they have", () =
       printf 'a "b\\\\c$\\n' > secrets/staff/clientSecret
       printf '#!/bin/sh\\n' > bin/apache2; chmod +x bin/apache2
       PATH=$PWD/bin:$PATH sh "$0" file secrets target`;
-    const program = join(__dirname, "../../../components/openstack/programs/apache.sh");
+    const program = join(__dirname, "../../../components/openstack/keystone/scripts/apache.sh");
     const { status, stderr } = spawnSync("sh", ["-euc", script, program], { cwd: folder, encoding: "utf8" });
     assert.deepEqual([status, stderr], [0, ""]);
     assert.equal(

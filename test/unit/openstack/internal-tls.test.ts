@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { heat } from "../../../components/openstack/heat";
 import { placement } from "../../../components/openstack/placement";
-import { serviceValues } from "../../../components/openstack/service-values";
-import type { PodValues } from "../../../components/openstack/values";
+import { serviceValues } from "../../../components/service/service-values";
+import type { PodValues } from "../../../components/service/values";
 import { around, description } from "./around";
 
 const internalTls = {

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Pod } from "../../../components/openstack/description";
-import { keysPod } from "../../../components/openstack/keys";
+import type { Pod } from "../../../components/service/description";
+import { keysPod } from "../../../components/service/keys";
 import { keystone } from "../../../components/openstack/keystone";
-import { ovnClient } from "../../../components/openstack/neutron/ovn-client";
-import { pythonCommand } from "../../../components/openstack/program";
-import { serviceValues } from "../../../components/openstack/service-values";
-import type { PodValues } from "../../../components/openstack/values";
+import { ovnClient } from "../../../components/openstack/ovn/ovn-client";
+import { pythonCommand } from "../../../components/service/program";
+import { serviceValues } from "../../../components/service/service-values";
+import type { PodValues } from "../../../components/service/values";
 import { around, description } from "./around";
 
 const database = "database.openstack.svc:3306";

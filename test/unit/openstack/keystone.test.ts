@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Configuration } from "../../../components/openstack/configuration";
+import type { Configuration } from "../../../components/service/configuration";
 import { keystone } from "../../../components/openstack/keystone";
-import { serviceValues } from "../../../components/openstack/service-values";
+import { serviceValues } from "../../../components/service/service-values";
 import { around } from "./around";
 
 const keystoneWith = (config?: Configuration) =>

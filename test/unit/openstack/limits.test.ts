@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { registrationFile } from "../../../components/openstack/registration";
-import { serviceValues } from "../../../components/openstack/service-values";
+import { registrationFile } from "../../../components/service/registration";
+import { serviceValues } from "../../../components/service/service-values";
 import { around, description } from "./around";
 
 const service = description({ limits: true });

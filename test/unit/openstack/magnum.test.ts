@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { magnum } from "../../../components/openstack/magnum";
-import { serviceValues } from "../../../components/openstack/service-values";
+import { serviceValues } from "../../../components/service/service-values";
 import { around } from "./around";
 
 const surroundings = around({ publicUrl: "https://magnum.cloud.example.org" });

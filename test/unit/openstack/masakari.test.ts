@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { masakari } from "../../../components/openstack/masakari";
-import { serviceValues } from "../../../components/openstack/service-values";
+import { serviceValues } from "../../../components/service/service-values";
 import { around } from "./around";
 
 const surroundings = around({ publicUrl: "https://instance-ha.cloud.example.org" });

@@ -4,7 +4,7 @@ import { parse } from "yaml";
 import { ceilometer } from "../../../components/openstack/ceilometer";
 import { cloudkitty } from "../../../components/openstack/cloudkitty";
 import { gnocchi } from "../../../components/openstack/gnocchi";
-import { serviceValues } from "../../../components/openstack/service-values";
+import { serviceValues } from "../../../components/service/service-values";
 import { around } from "./around";
 
 const surroundings = around();

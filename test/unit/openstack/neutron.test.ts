@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { neutron, type NeutronSurroundings } from "../../../components/openstack/neutron";
-import { processesOf } from "../../../components/openstack/rules/processes";
-import { serviceValues } from "../../../components/openstack/service-values";
-import type { PodValues } from "../../../components/openstack/values";
+import { processesOf } from "../../../components/service/rules/processes";
+import { serviceValues } from "../../../components/service/service-values";
+import type { PodValues } from "../../../components/service/values";
 import { checkConfiguration, errorsOf } from "../../../releases/catalogue/check";
 import { around } from "./around";
 

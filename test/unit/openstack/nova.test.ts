@@ -3,8 +3,8 @@ import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { nova, type NovaArgs } from "../../../components/openstack/nova";
 import type { Compute, ComputeGroup } from "../../../components/openstack/nova/compute";
-import { serviceValues } from "../../../components/openstack/service-values";
-import type { PodValues } from "../../../components/openstack/values";
+import { serviceValues } from "../../../components/service/service-values";
+import type { PodValues } from "../../../components/service/values";
 import { around } from "./around";
 
 const fake: Compute = { driver: "fake" };

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { octavia } from "../../../components/openstack/octavia";
 import { amphoraSettings } from "../../../components/openstack/octavia/amphora-settings";
-import { serviceValues } from "../../../components/openstack/service-values";
+import { serviceValues } from "../../../components/service/service-values";
 import { checkPolicies } from "../../../releases/catalogue/check-policies";
 import { around } from "./around";
 

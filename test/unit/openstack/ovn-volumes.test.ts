@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as pulumi from "@pulumi/pulumi";
 import { registerObject } from "../../../components/chart";
-import { keepVolumeTemplates, sizeVolumes } from "../../../components/openstack/neutron/ovn-volumes";
+import { keepVolumeTemplates, sizeVolumes } from "../../../components/openstack/ovn/ovn-volumes";
 import { record } from "../infrastructure/record";
 
 test("the volume of each server has the size of the settings, whoever has made it", async () => {

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Network } from "../../../components/openstack/neutron/network";
-import { ovnValues } from "../../../components/openstack/neutron/ovn-values";
-import type { PodValues, WorkloadValues } from "../../../components/openstack/values";
+import type { Network } from "../../../components/openstack/ovn/network";
+import { ovnValues } from "../../../components/openstack/ovn/ovn-values";
+import type { PodValues, WorkloadValues } from "../../../components/service/values";
 
 const valuesOf = (servers: number, over: Partial<Network> = {}) =>
   ovnValues({

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withProgramFolders } from "../../../components/openstack/program-folders";
+import { withProgramFolders } from "../../../components/service/program-folders";
 
 const programs = (...files: string[]) => ({ programs: { path: "/programs", files } });
 const command = ["true"];

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { glance } from "../../../components/openstack/glance";
 import { placement } from "../../../components/openstack/placement";
-import { serviceValues } from "../../../components/openstack/service-values";
-import type { EnvValues } from "../../../components/openstack/values";
+import { serviceValues } from "../../../components/service/service-values";
+import type { EnvValues } from "../../../components/service/values";
 import { around, description } from "./around";
 
 const proxyImage = "haproxy:3.0";

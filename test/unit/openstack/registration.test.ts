@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { registrationFile, registrationJob, userOptions } from "../../../components/openstack/registration";
+import { registrationFile, registrationJob, userOptions } from "../../../components/service/registration";
 import { around, description } from "./around";
 
 test("a service is registered with its user, its roles, and an endpoint per interface", () => {

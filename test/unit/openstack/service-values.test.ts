@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { BlockList } from "node:net";
 import { test } from "node:test";
-import { consumer, type ServiceDescription, type Workload } from "../../../components/openstack/description";
-import { serviceValues } from "../../../components/openstack/service-values";
-import type { Surroundings } from "../../../components/openstack/surroundings";
+import { consumer, type ServiceDescription, type Workload } from "../../../components/service/description";
+import { serviceValues } from "../../../components/service/service-values";
+import type { Surroundings } from "../../../components/service/surroundings";
 import { around, description } from "./around";
 
 const valuesOf = (over: Partial<ServiceDescription> = {}, surroundings: Partial<Surroundings> = {}) =>

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sharedConfiguration, sharedEnvironment } from "../../../components/openstack/shared-config";
+import { sharedConfiguration, sharedEnvironment } from "../../../components/service/shared-config";
 import { around, description } from "./around";
 
 const groups = (...args: Parameters<typeof sharedConfiguration>) =>

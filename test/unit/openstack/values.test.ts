@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
 import { parse } from "yaml";
-import { schemaFile, schemaText, values } from "../../../components/openstack/values";
+import { schemaFile, schemaText, values } from "../../../components/service/values";
 
 const project = resolve(__dirname, "../../..");
 const read = (file: string) => readFileSync(join(project, file), "utf8");

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { debianImages, registry } from "../../../local/images/definitions";
-import { project } from "../../../local/paths";
+import { debianImages, registry } from "../../../images/definitions";
+import { project } from "../../../lib/paths";
 import {
   type Contents,
   type ImageName,
@@ -54,7 +54,7 @@ test("The table agrees with the definitions of the images that this project buil
   const table: Record<string, Contents> = { openstack: ownOpenstack, libvirt: ownLibvirt };
   for (const [name, { has = [], lacks = [] }] of Object.entries(table))
     for (const { reference, packages, python } of imagesNamed(name)) {
-      const lock = python ? readFileSync(join(project, `local/requirements/${python}.txt`), "utf8") : "";
+      const lock = python ? readFileSync(join(project, `images/requirements/${python}.txt`), "utf8") : "";
       const installed = [...packages, ...(lock.match(/^[\w.-]+(?===)/gm) ?? [])];
       const present = [...has, ...lacks].filter((software) => installed.includes(packageOf[software]));
       assert.deepEqual(present, has, reference);

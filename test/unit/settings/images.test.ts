@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { parse, parseAllDocuments } from "yaml";
-import { project } from "../../../local/paths";
+import { project } from "../../../lib/paths";
 import { imageOf, imagesOf } from "../../../settings/images";
 import { readSettings } from "../../../settings/read";
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { UserError } from "../../../components/error";
+import { UserError } from "../../../lib/error";
 import { readTextFile } from "../../../settings/text-file";
 
 const folder = mkdtempSync(join(tmpdir(), "genestack-text-"));

@@ -8,7 +8,7 @@ import { after, test } from "node:test";
 import { parse } from "yaml";
 import { credentialsIn, objectsFor, objectStore, storeProcess } from "../../../../local/node/object-store";
 import { processesOf } from "../../../../local/node/process";
-import { project } from "../../../../local/paths";
+import { project } from "../../../../lib/paths";
 
 const folder = mkdtempSync(join(tmpdir(), "genestack-object-store-"));
 after(() => rmSync(folder, { recursive: true }));

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { project } from "../../../../local/paths";
-import { attempt } from "../../../../local/run";
+import { project } from "../../../../lib/paths";
+import { attempt } from "../../../../lib/run";
 import { describeFile } from "../../../../local/test/files";
 import { summarize } from "../../../../local/test/report";
 

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { project } from "../../../../local/paths";
+import { project } from "../../../../lib/paths";
 import { allFiles, describeFile } from "../../../../local/test/files";
 import { standardSet } from "../../../../local/test/levels";
 import { byFixture, matching, ofLevels, partOf } from "../../../../local/test/select";
-import { run } from "../../../../local/run";
+import { run } from "../../../../lib/run";
 
 const files = allFiles();
 const names = (some: { name: string }[]) => some.map(({ name }) => name);

@@ -1,15 +1,15 @@
-import { databaseConnections, ownDatabase } from "../../../../components/openstack/rules/database";
+import { databaseConnections, ownDatabase } from "../../../../components/service/rules/database";
 import {
   internalEndpoints,
   keystoneUrls,
   sameRegion,
   servicePasswords,
-} from "../../../../components/openstack/rules/identity";
-import { notifications, ownVhost, quorumQueues } from "../../../../components/openstack/rules/messaging";
-import { metadataSecret, octaviaProviders } from "../../../../components/openstack/rules/networks";
-import type { Rule } from "../../../../components/openstack/rules/rule";
-import { sameCache, serviceTokens, serviceUsers } from "../../../../components/openstack/rules/tokens";
-import { sameKeyManager } from "../../../../components/openstack/rules/volumes";
+} from "../../../../components/service/rules/identity";
+import { notifications, ownVhost, quorumQueues } from "../../../../components/service/rules/messaging";
+import { metadataSecret, octaviaProviders } from "../../../../components/service/rules/networks";
+import type { Rule } from "../../../../components/service/rules/rule";
+import { sameCache, serviceTokens, serviceUsers } from "../../../../components/service/rules/tokens";
+import { sameKeyManager } from "../../../../components/service/rules/volumes";
 import { type Drafts, edit, environment } from "./good-cloud";
 
 /** A rule, what breaks it, and the one message. */

@@ -3,8 +3,8 @@ import type {
   ContainerView,
   EnvironmentValue,
   ServiceView,
-} from "../../../../components/openstack/rules/cloud-view";
-import { brokenText, type Rule } from "../../../../components/openstack/rules/rule";
+} from "../../../../components/service/rules/cloud-view";
+import { brokenText, type Rule } from "../../../../components/service/rules/rule";
 import { parseIni } from "../../../../releases/catalogue/ini";
 
 /* A cloud of more services than there are components for, where every rule holds, to break one at a time. */

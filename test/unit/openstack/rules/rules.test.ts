@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { databaseConnections, ownDatabase } from "../../../../components/openstack/rules/database";
-import { notifications, ownVhost } from "../../../../components/openstack/rules/messaging";
-import { servicePasswords } from "../../../../components/openstack/rules/identity";
-import { metadataSecret } from "../../../../components/openstack/rules/networks";
-import { checkRules, rules } from "../../../../components/openstack/rules/rules";
-import { serviceUsers } from "../../../../components/openstack/rules/tokens";
+import { databaseConnections, ownDatabase } from "../../../../components/service/rules/database";
+import { notifications, ownVhost } from "../../../../components/service/rules/messaging";
+import { servicePasswords } from "../../../../components/service/rules/identity";
+import { metadataSecret } from "../../../../components/service/rules/networks";
+import { checkRules, rules } from "../../../../components/service/rules/rules";
+import { serviceUsers } from "../../../../components/service/rules/tokens";
 import { breaches } from "./breaches";
 import { cloud, type Drafts, edit, environment, says } from "./good-cloud";
 

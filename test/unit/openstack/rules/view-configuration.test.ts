@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { internalEndpoints } from "../../../../components/openstack/rules/identity";
-import { readings } from "../../../../components/openstack/rules/reading";
-import { viewConfiguration } from "../../../../components/openstack/rules/view-configuration";
+import { internalEndpoints } from "../../../../components/service/rules/identity";
+import { readings } from "../../../../components/service/rules/reading";
+import { viewConfiguration } from "../../../../components/service/rules/view-configuration";
 import { cloud } from "./good-cloud";
 
 const service = viewConfiguration(

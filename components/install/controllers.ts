@@ -1,0 +1,62 @@
+import * as pulumi from "@pulumi/pulumi";
+import { images } from "../../releases/images";
+import { installsCertManager, installsGateway } from "../../settings/gateway";
+import { controlPlanePlacement } from "../../settings/placement";
+import type { CloudArgs } from "../cloud";
+import { pullSecretFor } from "./image-pull-secret";
+import { CertManager, EnvoyGateway } from "../infrastructure";
+
+/** The class of the Gateways that the controller of this stack makes. */
+export const gatewayClass = "genestack";
+
+/** What makes Gateways and gets certificates. */
+export interface Controllers {
+  envoy?: EnvoyGateway;
+  certManager?: CertManager;
+}
+
+/** Installs them, as far as the settings need them and do not say that the cluster has them. */
+export function createControllers(
+  { settings, footprint }: Required<CloudArgs>,
+  priorityClassName: string,
+  options: pulumi.ComponentResourceOptions,
+): Controllers {
+  const { gateway, internalTls, imageRegistry } = settings;
+  const image = images(imageRegistry);
+  const common = { namespace: "operators", priorityClassName, replicas: footprint.operators };
+  const own = gateway && "certificate" in gateway ? gateway : undefined;
+  const envoy = installsGateway(gateway)
+    ? new EnvoyGateway(
+        gatewayClass,
+        {
+          ...{ ...common, pullSecret: pullSecretFor(settings) },
+          images: { controller: image.envoyGateway, proxy: image.envoy },
+          proxies: footprint.service,
+          tlsToServices: internalTls !== false,
+          clusterDomain: settings.clusterDomain,
+          placement: controlPlanePlacement(settings),
+          externalTrafficPolicy: own?.externalTrafficPolicy,
+          patches: own?.controller?.patches,
+          servicePatch: own?.envoy?.service,
+          deploymentPatch: own?.envoy?.deployment,
+        },
+        options,
+      )
+    : undefined;
+  const certManager = installsCertManager(settings)
+    ? new CertManager(
+        "cert-manager",
+        {
+          ...{ ...common, gatewayApi: gateway !== undefined },
+          images: {
+            controller: image.certManagerController,
+            webhook: image.certManagerWebhook,
+            cainjector: image.certManagerCainjector,
+            acmesolver: image.certManagerAcmesolver,
+          },
+        },
+        pulumi.mergeOptions(options, { dependsOn: envoy ? [envoy.definitions] : [] }),
+      )
+    : undefined;
+  return { envoy, certManager };
+}

@@ -1,0 +1,98 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { environmentName } from "../../service/configuration";
+import { consumer, type ServiceDescription, wsgi } from "../../service/description";
+import { environment, PROGRAMS, pythonCommand } from "../../service/program";
+import { untilListening } from "../../service/await-connections";
+import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+import { serviceDomain, serviceProject } from "../../service/shared-config";
+
+/** `Given` is inferred: the configuration as it is written. */
+export interface BlazarArgs<Given = object> extends OpenStackServiceArgs<Checked<"blazar", Given>> {
+  keystone: IdentityService;
+}
+
+/** Blazar: hosts, servers and addresses for a time that is known before. https://docs.openstack.org/blazar/latest/ */
+export class Blazar<const Given = object> extends OpenStackService {
+  constructor(name: string, args: BlazarArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
+    super("Blazar", name, blazar(args), args, opts);
+  }
+}
+
+const file = "blazar.conf";
+
+export function blazar({
+  region,
+  keystone,
+}: Pick<BlazarArgs, "region"> & { keystone: Pick<IdentityService, "internalUrl"> }) {
+  const { protocol, hostname, port } = new URL(keystone.internalUrl);
+  const password = {
+    name: environmentName("DEFAULT", "os_admin_password"),
+    ...{ secret: "blazar-keystone", key: "password" },
+  };
+  return {
+    name: "blazar",
+    catalog: [{ type: "reservation", name: "blazar", workload: "api", path: "/v1" }],
+    databases: { blazar: "database" },
+    messaging: true,
+    workloads: {
+      // Whatever it is asked, it answers only who has a token.
+      api: wsgi("internal_keystone:application", {
+        port: 1234,
+        env: [
+          password,
+          { name: "PYTHONPATH", value: PROGRAMS },
+          { name: "APPLICATION", value: "blazar.api.wsgi_app:init_app" },
+          // Between requests uwsgi gives green threads no time, and RabbitMQ closes connections without a heartbeat.
+          { name: environmentName("oslo_messaging_rabbit", "heartbeat_in_pthread"), value: "true" },
+        ],
+        volumes: { programs: { path: PROGRAMS, files: ["internal_keystone.py"] } },
+        dependsOn: ["StatefulSet/manager"],
+      }),
+      // Begins and ends leases. Two would do it twice.
+      manager: {
+        ...consumer(pythonCommand("internal_keystone.py", "blazar.cmd.manager"), {
+          enforces: "all",
+          env: [password, { name: environmentName("DEFAULT", "host"), field: "metadata.name" }],
+        }),
+        scales: false,
+      },
+    },
+    migrations: {
+      "db-sync": [
+        `${environment}/bin/blazar-db-manage`,
+        `--config-file=/etc/blazar/${file}`,
+        "upgrade",
+        "head",
+      ],
+    },
+    jobOptions: {},
+    jobs: {
+      // Of the hosts that can be reserved.
+      pool: {
+        command: pythonCommand("reservation_pool.py", `/etc/blazar/${file}`, region),
+        dependsOn: ["Job/register"],
+        init: { nova: { command: untilListening("nova-api", 8774) } },
+        databases: [],
+      },
+    },
+    calls: ["neutron", "nova", "placement"],
+    config: config("blazar", {
+      [file]: {
+        DEFAULT: {
+          os_auth_protocol: protocol.slice(0, -1),
+          os_auth_host: hostname,
+          os_auth_port: port,
+          os_admin_username: "blazar",
+          os_admin_user_domain_name: serviceDomain,
+          os_admin_project_name: serviceProject,
+          os_admin_project_domain_name: serviceDomain,
+          os_region_name: region,
+        },
+        manager: {
+          plugins: ["physical.host.plugin", "virtual.instance.plugin", "virtual.floatingip.plugin"],
+        },
+      },
+    }),
+  } satisfies ServiceDescription<Config<"blazar">>;
+}

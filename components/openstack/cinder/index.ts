@@ -1,0 +1,226 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { UserError } from "../../../lib/error";
+import { podNames } from "../../chart/stateful-set";
+import { warn } from "../../chart/warn";
+import { type Backend, backend, backendGroups, undeclaredBackends, type VolumeBackend } from "./backends";
+import { backup as backupTarget, type VolumeBackup } from "./backup";
+import { type Configuration, environmentName } from "../../service/configuration";
+import { consumer, type ServiceDescription, type Workload, wsgi } from "../../service/description";
+import { helperPath, helperVolume } from "../../service/helpers";
+import { keyManager, keyManagerClient } from "../../service/key-manager";
+import { keysRules } from "../../service/keys";
+import { environment, pythonCommand } from "../../service/program";
+import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+import { serviceClean } from "../../service/service-clean";
+import { greenPool, locksInDatabase, serviceDomain, shutdownTimeout } from "../../service/shared-config";
+import { type Access, together } from "../../service/storage";
+import type { EnvValues } from "../../service/values";
+
+/** `Given` is inferred: the configuration as it is written. */
+export interface CinderArgs<Given = {}> extends OpenStackServiceArgs<Checked<"cinder", Given>> {
+  /** What holds volumes, by name; each has a volume type of the same name, and the first one is the default. */
+  backends: Record<string, VolumeBackend>;
+  /** Where backups lie. Default: there are none. */
+  backup?: VolumeBackup;
+}
+
+/** Cinder: disks. https://docs.openstack.org/cinder/latest/ */
+export class Cinder<const Given = {}> extends OpenStackService {
+  constructor(name: string, args: CinderArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
+    for (const configuration of [args.config, args.unchecked]) {
+      const wrong = undeclaredBackends(configuration as Configuration | undefined, args.backends);
+      if (wrong) throw new UserError(`Cinder "${name}": ${wrong}`);
+    }
+    super("Cinder", name, cinder(args), args, opts);
+    if (Object.keys(args.backends).length === 0)
+      warn("Cinder has no volume backend: declare one in genestack:cinder.backends", this);
+  }
+}
+
+const etc = `${environment}/etc/cinder`;
+const manage = `${environment}/bin/cinder-manage`;
+
+/** Whose volumes the copies of images are, which Cinder keeps for itself. */
+const internal = { name: "cinder_internal", secret: "cinder-internal-tenant" };
+
+/** Powers that Cinder's helpers keep: none in a pod that has none, where oslo.privsep would give up otherwise. */
+const powers = ({ privileges }: Access): EnvValues[] =>
+  (privileges?.privileged ? [] : ["cinder_sys_admin", "privsep_osbrick"]).map((group) => ({
+    name: environmentName(group, "capabilities"),
+    value: "",
+  }));
+
+/**
+ * One pod that has to do with the volumes themselves. It runs helpers, which Cinder starts with sudo. `minutes`: what it
+ * has to finish copies of volumes when it is told to stop, which are lost otherwise. It takes no other work meanwhile. An
+ * idle one ends at once, unless the queue is away.
+ */
+const worker = (
+  program: string,
+  minutes: number,
+  { env = [], volumes, nodes, ...access }: Access,
+  own: EnvValues[],
+): Workload =>
+  consumer([`${environment}/bin/cinder-${program}`], {
+    scales: false,
+    nodes,
+    host: access.host,
+    privileges: access.privileges,
+    gracePeriod: minutes * 60 + 15,
+    env: [
+      ...greenPool("database"),
+      shutdownTimeout(minutes * 60),
+      helperPath,
+      ...powers(access),
+      ...env,
+      ...own,
+    ],
+    volumes: { helpers: helperVolume, ...volumes },
+  });
+
+/**
+ * One pod per backend: what one of them needs, or suffers from, is no other's. Locks and the order of what is done to a
+ * volume are that pod's own, so that no coordination is needed between pods.
+ */
+const volumeService = (name: string, { access, secrets = [], cachesImages }: Backend): Workload =>
+  worker(
+    "volume",
+    5,
+    {
+      ...access,
+      // oslo.config reads the files of this folder after /etc/cinder/cinder.conf.
+      volumes: {
+        ...access.volumes,
+        ...(cachesImages
+          ? { "internal-tenant": { path: "/etc/cinder.conf.d", secret: internal.secret } }
+          : {}),
+      },
+    },
+    [{ name: environmentName("DEFAULT", "enabled_backends"), value: name }, ...secrets],
+  );
+
+/** Backups attach the volumes of all backends. */
+const backupService = (access: Access): Workload =>
+  // Where it shares the node's network, the node's name would be its own otherwise.
+  worker("backup", 60, access, [{ name: environmentName("DEFAULT", "host"), field: "metadata.name" }]);
+
+/** The options want the ids of the internal project and user, which Keystone gives them. */
+const internalTenant = (keystoneUrl: string): Pick<ServiceDescription, "secrets" | "identity" | "jobs"> => ({
+  secrets: { internal: "password", "internal-tenant": "filled" },
+  identity: {
+    users: { [internal.name]: { secret: "internal", roles: ["member"], at: { project: internal.name } } },
+  },
+  jobs: {
+    "internal-tenant": {
+      command: pythonCommand("cinder_internal_tenant.py", internal.secret, internal.name, serviceDomain),
+      env: [
+        { name: "AUTH_URL", value: `${keystoneUrl}/v3` },
+        { name: "PASSWORD", secret: "cinder-internal", key: "password" },
+      ],
+      rules: keysRules(internal.secret),
+      dependsOn: ["Job/db-sync", "Job/register"],
+    },
+  },
+});
+
+/** What the description depends on. */
+export type CinderSurroundings = Pick<CinderArgs, "region" | "replicas" | "backends" | "backup"> & {
+  database: { host: string; port: number };
+  keystone?: { internalUrl: string };
+  internalTls?: object;
+};
+
+export function cinder({
+  region,
+  replicas,
+  database,
+  keystone,
+  internalTls,
+  backends,
+  backup = { type: "none" },
+}: CinderSurroundings) {
+  const names = Object.keys(backends);
+  const made = Object.fromEntries(names.map((name) => [name, backend(name, backends[name]!)]));
+  const caches = Object.values(made).some(({ cachesImages }) => cachesImages);
+  const tenant = caches && keystone ? internalTenant(keystone.internalUrl) : undefined;
+  const target = backupTarget(backup);
+  const storage = together([
+    ...Object.values(made).map(({ access }) => access),
+    ...(target ? [target.access] : []),
+  ]);
+  const consumers = {
+    scheduler: consumer([`${environment}/bin/cinder-scheduler`], { env: greenPool("database") }),
+    ...Object.fromEntries(names.map((name) => [`volume-${name}`, volumeService(name, made[name]!)])),
+    ...(target ? { backup: backupService(storage) } : {}),
+  };
+  return {
+    name: "cinder",
+    catalog: [
+      // The name that clients ask for until 2024.2, and the one that they ask for since.
+      { type: "volumev3", name: "cinderv3", workload: "api", path: "/v3/%(project_id)s" },
+      { type: "block-storage", name: "cinder", workload: "api", path: "/v3/%(project_id)s" },
+    ],
+    databases: { cinder: "database" },
+    messaging: true,
+    clients: ["nova", "service_user", keyManagerClient],
+    workloads: {
+      api: wsgi("cinder.wsgi.wsgi:initialize_application", {
+        port: 8776,
+        health: "/healthcheck",
+        // tooz connects at startup and does not retry.
+        awaitsDatabase: true,
+        // For a volume that is being attached.
+        env: [locksInDatabase("cinder", { database, internalTls })],
+        // Last in an upgrade: it would accept requests that the others cannot carry out yet.
+        dependsOn: Object.keys(consumers).map((name) => `StatefulSet/${name}`),
+      }),
+      ...consumers,
+    },
+    texts: storage.texts,
+    claims: storage.claims,
+    secrets: tenant?.secrets,
+    identity: tenant?.identity,
+    checksUpgrades: true,
+    migrations: { "db-sync": [manage, "db", "sync"] },
+    jobOptions: {},
+    jobs: {
+      "volume-types": { command: pythonCommand("volume_types.py", ...names), dependsOn: ["Job/db-sync"] },
+      ...tenant?.jobs,
+    },
+    afterwards: { "online-migrations": { command: [manage, "db", "online_data_migrations"] } },
+    cronJobs: {
+      // Rows of what was deleted more than 30 days ago.
+      "db-purge": { schedule: "50 1 * * *", command: [manage, "db", "purge", "30"] },
+      // After the Job volume-types, which finds types of backends that are gone by their services.
+      "service-clean": {
+        schedule: "*/15 * * * *",
+        ...serviceClean("/etc/cinder/cinder.conf", region, "block-storage", [
+          ...podNames("cinder-scheduler", replicas.min),
+          ...names.map((name) => `cinder-volume-${name}@${name}`),
+          ...(target ? podNames("cinder-backup", 1) : []),
+        ]),
+      },
+    },
+    egress: storage.egress,
+    calls: ["glance", "nova", "barbican"],
+    config: config("cinder", {
+      "cinder.conf": {
+        DEFAULT: {
+          ...(names.length > 0 ? { enabled_backends: names, default_volume_type: names[0]! } : {}),
+          ...target?.options,
+          glance_catalog_info: "image:glance:internalURL",
+          state_path: "/var/lib/cinder",
+          api_paste_config: `${etc}/api-paste.ini`,
+          resource_query_filters_file: `${etc}/resource_filters.json`,
+          rootwrap_config: `${etc}/rootwrap.conf`,
+        },
+        ...backendGroups(backends),
+        nova: { interface: "internal", region_name: region },
+        // Goes with users' tokens, which may expire while a volume is being made.
+        service_user: { send_service_user_token: true },
+        ...keyManager(region, keystone),
+      },
+    }),
+  } satisfies ServiceDescription<Config<"cinder">>;
+}

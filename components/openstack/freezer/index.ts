@@ -1,0 +1,32 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { type ServiceDescription, wsgi } from "../../service/description";
+import { environment, pythonCommand } from "../../service/program";
+import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+
+/** `Given` is inferred: the configuration as it is written. */
+export type FreezerArgs<Given = object> = OpenStackServiceArgs<Checked<"freezer", Given>>;
+
+/** Freezer: when the agents in servers save what, and how it went. https://docs.openstack.org/freezer/latest/ */
+export class Freezer<const Given = object> extends OpenStackService {
+  constructor(name: string, args: FreezerArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
+    super("Freezer", name, freezer, args, opts);
+  }
+}
+
+export const freezer = {
+  name: "freezer",
+  catalog: [{ type: "backup", name: "freezer", workload: "api" }],
+  databases: { freezer: "database" },
+  workloads: {
+    api: wsgi("freezer_api.service:initialize_app", { port: 9090, health: "/healthcheck" }),
+  },
+  migrations: { "db-sync": pythonCommand("freezer_database.py") },
+  jobOptions: {},
+  config: config("freezer", {
+    "freezer-api.conf": {
+      storage: { backend: "sqlalchemy", driver: "sqlalchemy" },
+      paste_deploy: { config_file: `${environment}/etc/freezer/freezer-paste.ini` },
+    },
+  }),
+} satisfies ServiceDescription<Config<"freezer">>;

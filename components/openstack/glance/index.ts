@@ -1,0 +1,179 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { warn } from "../../chart/warn";
+import {
+  type Configuration,
+  environmentName,
+  type Groups,
+  mergeConfiguration,
+} from "../../service/configuration";
+import type { Claim, ServiceDescription } from "../../service/description";
+import { openStoreWarnings, storesEgress } from "./egress";
+import { checkLocationsHidden, showsDirectUrl } from "./locations";
+import { home, type ImageStores, store, storeGroups, usualStores } from "./stores";
+import { keyManager, keyManagerClient } from "../../service/key-manager";
+import { environment, noClients, portBehindProxy } from "../../service/program";
+import { seed } from "../../service/seed";
+import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+import { together } from "../../service/storage";
+
+/** `Given` is inferred: the configuration as it is written. */
+export interface GlanceArgs<Given = {}> extends OpenStackServiceArgs<Checked<"glance", Given>> {
+  /**
+   * The volume of stores of type `file`. With `ReadWriteOnce` all pods run on one node; to run on several they need
+   * `ReadWriteMany`, or stores of other types only.
+   */
+  storage: Claim;
+  /** What holds images, by name; the first one is the default. Default: one of type `file`. */
+  stores?: ImageStores;
+  /** Private addresses of web servers from which users may import images, such as 10.1.2.3/32. Default: none. */
+  webServers?: string[];
+}
+
+/** Glance: images of disks. https://docs.openstack.org/glance/latest/ */
+export class Glance<const Given = {}> extends OpenStackService {
+  constructor(name: string, args: GlanceArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
+    super("Glance", name, glance(args), args, opts);
+    for (const message of openStoreWarnings(args.stores ?? usualStores, userOptions(args)))
+      warn(message, this);
+  }
+}
+
+/** The options of glance-api.conf that the user has set. */
+const userOptions = ({
+  config = {},
+  unchecked = {},
+}: {
+  config?: object;
+  unchecked?: Configuration;
+}): Groups => mergeConfiguration(config as Configuration, unchecked)["glance-api.conf"] ?? {};
+
+const manage = `${environment}/bin/glance-manage`;
+const port = 9292;
+
+export function glance({
+  storage,
+  stores = usualStores,
+  region,
+  publicUrl,
+  config: given,
+  unchecked,
+  policies,
+  keystone,
+  workers = 1,
+  webServers,
+  internalTls,
+}: Pick<
+  GlanceArgs,
+  | "storage"
+  | "stores"
+  | "region"
+  | "publicUrl"
+  | "config"
+  | "unchecked"
+  | "policies"
+  | "workers"
+  | "webServers"
+> & {
+  keystone?: { internalUrl: string };
+  internalTls?: object;
+}) {
+  const options = userOptions({ config: given, unchecked });
+  checkLocationsHidden(stores, options, policies);
+  const keepsFiles = Object.values(stores).some(({ type }) => type === "file");
+  const claims: Record<string, Claim> = keepsFiles ? { images: storage } : {};
+  // No certificate has the address of a pod, so they speak to each other behind their proxies then.
+  const peerPort = internalTls ? portBehindProxy(port) : port;
+  const { enabled_backends, groups } = storeGroups(stores);
+  const { texts, volumes, env } = together(
+    Object.entries(stores).map(([name, chosen]) => store(name, chosen).access),
+  );
+  const { egress, publicPorts } = storesEgress(stores);
+  return {
+    name: "glance",
+    catalog: [{ type: "image", name: "glance", workload: "api" }],
+    databases: { glance: "database" },
+    messaging: true,
+    clients: [keyManagerClient],
+    limits: given?.["glance-api.conf"]?.DEFAULT?.use_keystone_limits,
+    workloads: {
+      api: {
+        // Not uwsgi, which breaks uploads that do not say their length, snapshots among them.
+        command: () => [`${environment}/bin/glance-api`, "--config-file", "/etc/glance/glance-api.conf"],
+        port,
+        portOption: "bind_port",
+        // Most of them are uploads and downloads, which need the database at their beginning and end only.
+        requests: (workers) => 64 * workers,
+        health: "/healthcheck",
+        stateless: true,
+        // Time to finish the upload of a large image: told to stop, it would end at once.
+        gracePeriod: 300,
+        leave: noClients(port),
+        ...(keepsFiles || peerPort === port ? {} : { peerPort }),
+        env: [...(env ?? []), ...(keepsFiles ? [] : ownAddress(peerPort))],
+        volumes: { ...volumes, ...(keepsFiles ? imageVolume : {}) },
+      },
+    },
+    texts,
+    claims,
+    checksUpgrades: true,
+    migrations: {
+      "db-sync": ["sh", "/programs/glance_db.sh"],
+      // Names of the properties that images may have.
+      metadefs: seed("database", "metadef_namespaces", [
+        manage,
+        "db_load_metadefs",
+        `${environment}/etc/glance/metadefs`,
+      ]),
+    },
+    jobOptions: {},
+    afterwards: { "db-contract": { command: [manage, "db_contract"] } },
+    cronJobs: {
+      // Rows of what was deleted more than 30 days ago; not those of images, whose ids must not be given again.
+      "db-purge": {
+        schedule: "50 2 * * *",
+        command: [manage, "db", "purge", "--age_in_days", "30", "--max_rows", "10000"],
+      },
+    },
+    egress,
+    // Images are also imported from web servers, when a user asks.
+    web: { ports: [...new Set([80, 443, ...publicPorts])], private: webServers },
+    // Barbican, and the pod that an image was sent to, where another one imports it.
+    peers: [9311, ...(keepsFiles ? [] : [peerPort])],
+    config: config("glance", {
+      "glance-api.conf": {
+        DEFAULT: {
+          bind_host: "0.0.0.0",
+          bind_port: port,
+          workers,
+          // A pod that ends would close connections just as clients send the next request on them.
+          http_keepalive: false,
+          public_endpoint: publicUrl,
+          // As many as other services give to a page. By default 25: the client would ask 80 times for 2,000 images.
+          limit_param_default: 1000,
+          enabled_backends,
+          enabled_import_methods: ["glance-direct", "web-download", "copy-image"],
+          node_staging_uri: `file://${home}/staging`,
+          // Lets Cinder clone an image in Ceph instead of copying it.
+          show_image_direct_url: showsDirectUrl(stores, options),
+        },
+        // A green thread per request, and one processor for all of them: few are in the database at once, others wait.
+        database: { max_pool_size: 2, max_overflow: 4 },
+        glance_store: { default_backend: Object.keys(stores)[0]! },
+        ...groups,
+        os_glance_tasks_store: { filesystem_store_datadir: `${home}/tasks` },
+        os_glance_staging_store: { filesystem_store_datadir: `${home}/staging` },
+        paste_deploy: { flavor: "keystone", config_file: `${environment}/etc/glance/glance-api-paste.ini` },
+        ...keyManager(region, keystone),
+      },
+    }),
+  } satisfies ServiceDescription<Config<"glance">>;
+}
+
+const imageVolume = { images: { path: home, claim: "images" } };
+
+/** What was sent to a pod without a volume that all share is there only: the others ask it. */
+const ownAddress = (port: number) => [
+  { name: "POD_IP", field: "status.podIP" },
+  { name: environmentName("DEFAULT", "worker_self_reference_url"), value: `http://$(POD_IP):${port}` },
+];

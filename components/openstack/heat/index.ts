@@ -1,0 +1,176 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { environmentName } from "../../service/configuration";
+import { consumer, type ServiceDescription, wsgi } from "../../service/description";
+import { keysPod } from "../../service/keys";
+import { environment, importable } from "../../service/program";
+import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+import { poolTimeout } from "../../service/shared-config";
+
+/** `Given` is inferred: the configuration as it is written. `exposed.cfn` is where instances reach Heat. */
+export interface HeatArgs<Given = {}> extends OpenStackServiceArgs<Checked<"heat", Given>> {
+  /** Private addresses of web servers on which users may have templates, such as 10.1.2.3/32. Default: none. */
+  webServers?: string[];
+}
+
+/** Heat: stacks of resources from templates. https://docs.openstack.org/heat/latest/ */
+export class Heat<const Given = {}> extends OpenStackService {
+  constructor(name: string, args: HeatArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
+    super("Heat", name, heat(args), args, opts);
+  }
+}
+
+const files = `${environment}/etc/heat`;
+const manage = `${environment}/bin/heat-manage`;
+
+/**
+ * What encrypts the trusts of users and the hidden parameters of stacks in the database: 32 characters. Heat's own
+ * default is in its source, for everyone to read.
+ */
+const encryption = { secret: "heat-encryption", key: "key" };
+
+/** Domain of the users that Heat makes for instances and for signals, and who makes them. */
+const domain = "heat";
+const domainAdmin = "heat_domain_admin";
+
+/** The APIs' functions have moved in 2025.1; since then requests signed as for EC2 are checked as a service as well. */
+const before2025 = {
+  api: "heat.httpd.heat_api:init_application",
+  cfn: "heat_cfn:init_application",
+  clients: [],
+};
+const since2025 = {
+  api: "heat.api.openstack.wsgi:init_application",
+  cfn: "heat.api.cfn.wsgi:init_application",
+  clients: ["ec2authtoken"],
+};
+
+const cfnRules = (rule: string, actions: string[]): Record<string, string> =>
+  Object.fromEntries(actions.map((action) => [`cloudformation:${action}`, rule]));
+
+/**
+ * Heat's defaults without `project_id:%(project_id)s`, which nobody passes: the CloudFormation API enforces with an empty
+ * target (heat/api/cfn/v1/stacks.py). The engine limits each request to the stacks of the token's project.
+ */
+const cfnPolicies = {
+  ...cfnRules("role:member", ["CreateStack", "UpdateStack", "CancelUpdateStack", "DeleteStack"]),
+  ...cfnRules("role:reader", [
+    "ListStacks",
+    "DescribeStacks",
+    "DescribeStackEvents",
+    "DescribeStackResources",
+    "ListStackResources",
+    "GetTemplate",
+    "ValidateTemplate",
+    "EstimateTemplateCost",
+  ]),
+  // Instances poll it for software deployments.
+  ...cfnRules("role:reader or role:heat_stack_user", ["DescribeStackResource"]),
+};
+
+/** Heat appends /v3/ec2tokens to Keystone's URL. That of the service catalog is public, and already ends with /v3. */
+const ec2TokensAt = (keystoneUrl: string) => ({
+  env: [{ name: environmentName("ec2authtoken", "endpoint_override"), value: keystoneUrl }],
+});
+
+export function heat({
+  release,
+  region,
+  publicUrl,
+  exposed,
+  keystone,
+  workers = 1,
+  webServers,
+}: Pick<HeatArgs, "release" | "region" | "publicUrl" | "exposed" | "workers" | "webServers"> & {
+  keystone?: { internalUrl: string };
+}) {
+  const { api, cfn, clients } = release < "2025.1" ? before2025 : since2025;
+  const signatures =
+    release < "2025.1" ? importable("heat_cfn.py") : ec2TokensAt(keystone?.internalUrl ?? "");
+  const cfnUrl = (exposed?.cfn ?? { publicUrl }).publicUrl;
+  return {
+    name: "heat",
+    catalog: [
+      { type: "orchestration", name: "heat", workload: "api", path: "/v1/%(project_id)s" },
+      { type: "cloudformation", name: "heat-cfn", workload: "cfn", path: "/v1" },
+    ],
+    databases: { heat: "database" },
+    messaging: true,
+    clients,
+    trustee: "trustee",
+    workloads: {
+      // The engine does the work while they wait: with more threads, each request only waits longer for it.
+      api: wsgi(api, { port: 8004, threads: 2, health: "/healthcheck", databases: [] }),
+      cfn: wsgi(cfn, { port: 8000, threads: 2, health: "/healthcheck", databases: [], ...signatures }),
+      engine: consumer([`${environment}/bin/heat-engine`], {
+        // Which types of resources users may have.
+        enforces: "all",
+        env: [
+          { name: "OS_DEFAULT__AUTH_ENCRYPTION_KEY", secret: encryption.secret, key: encryption.key },
+          { name: "OS_DEFAULT__STACK_DOMAIN_ADMIN_PASSWORD", secret: "heat-domain-admin", key: "password" },
+        ],
+      }),
+    },
+    policies: cfnPolicies,
+    identity: {
+      roles: ["heat_stack_user"],
+      users: { [domainAdmin]: { secret: "domain-admin", roles: ["admin"], at: { domain } } },
+    },
+    secrets: { "domain-admin": "password", encryption: "filled" },
+    checksUpgrades: true,
+    migrations: { "db-sync": [manage, "db_sync"] },
+    jobOptions: {},
+    jobs: { encryption: { ...keysPod("fill", encryption.secret, encryption.key, "{hex}"), accounts: false } },
+    cronJobs: {
+      // Stacks that were deleted more than 30 days ago.
+      "purge-deleted": { schedule: "20 1 * * *", command: [manage, "purge_deleted", "-g", "days", "30"] },
+      // Engines are known by a number that each gets when it starts.
+      "service-clean": { schedule: "15 * * * *", command: [manage, "service", "clean"] },
+    },
+    // Templates may lie on web servers.
+    web: { ports: [80, 443], private: webServers },
+    // Every service that heat/engine/resources/openstack has resource types for.
+    calls: [
+      "glance",
+      "barbican",
+      "cinder",
+      "neutron",
+      "nova",
+      "designate",
+      "octavia",
+      "magnum",
+      "ironic",
+      "zaqar",
+      "blazar",
+    ],
+    // OS::Heat::Stack calls the public endpoint, as [clients_heat] says.
+    callsGateway: true,
+    config: config("heat", {
+      "heat.conf": {
+        DEFAULT: {
+          num_engine_workers: workers,
+          region_name_for_services: region,
+          stack_user_domain_name: domain,
+          stack_domain_admin: domainAdmin,
+          // Else a stack that takes longer than its user's token is valid, an hour, fails.
+          reauthentication_auth_method: "trusts",
+          // A stack works for its user with all of the user's roles: no further one is needed to make stacks.
+          trusts_delegated_roles: [],
+          // What instances are told, which are outside the cluster.
+          heat_metadata_server_url: cfnUrl,
+          heat_waitcondition_server_url: `${cfnUrl}/v1/waitcondition`,
+          server_keystone_endpoint_type: "public",
+          environment_dir: `${files}/environment.d`,
+          template_dir: `${files}/templates`,
+        },
+        // An engine works on several resources at a time, some of them with a second connection for a lock.
+        database: { max_pool_size: 5, max_overflow: 10, pool_timeout: poolTimeout },
+        clients: { endpoint_type: "internalURL" },
+        // It asks itself only what instances shall ask it.
+        clients_heat: { endpoint_type: "publicURL" },
+        clients_keystone: { auth_uri: keystone?.internalUrl ?? "" },
+        paste_deploy: { api_paste_config: `${files}/api-paste.ini` },
+      },
+    }),
+  } satisfies ServiceDescription<Config<"heat">>;
+}

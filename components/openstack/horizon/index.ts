@@ -1,0 +1,186 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { renderPolicies } from "../../service/configuration";
+import { type ServiceDescription, wsgi } from "../../service/description";
+import { authorityFile } from "../../service/internal-tls";
+import type { Network } from "../ovn/network";
+import { environment } from "../../service/program";
+import { portsOf } from "../../service/service-url";
+import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+
+/** `Given` is inferred: the configuration as it is written. */
+export interface HorizonArgs<Given = {}> extends OpenStackServiceArgs<Checked<"horizon", Given>> {
+  keystone: IdentityService;
+  /** The services that it shows. */
+  services: OpenStackService[];
+  /** Names of Keystone's OpenID providers at which people may log in. Default: none. */
+  identityProviders?: string[];
+  /** Whether cinder-backup runs. Default: false. */
+  volumeBackups?: boolean;
+  /** Whether instances have a noVNC console. Default: true. */
+  consoles?: boolean;
+  /** Neutron's network types and physical networks. Default: the form offers every type. */
+  network?: Pick<Network, "tunnel" | "providerNetworks">;
+}
+
+/** Horizon: the dashboard. https://docs.openstack.org/horizon/latest/ */
+export class Horizon<const Given = {}> extends OpenStackService {
+  constructor(name: string, args: HorizonArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
+    super("Horizon", name, horizon(args), args, opts);
+  }
+}
+
+const files = "/var/lib/horizon/static";
+const djangoAdmin = `${environment}/bin/django-admin`;
+
+type ShownService = Pick<OpenStackService, "endpoints"> &
+  Partial<Pick<OpenStackService, "service" | "policies">>;
+
+/** Policies of the services under Horizon's names for them, so that it offers what the services would allow. */
+const policyCopies = (services: ShownService[]): Record<string, string> =>
+  Object.fromEntries(
+    services
+      .filter(({ policies = {} }) => Object.keys(policies).length > 0)
+      .map(({ service, policies }) => [`${service}_policy.yaml`, renderPolicies(policies!)]),
+  );
+
+/** A choice beside the form for names and passwords, for browsers, which know Keystone by its public address only. */
+const webLogin = (providers: string[], { publicUrl }: Pick<IdentityService, "publicUrl">) => ({
+  WEBSSO_ENABLED: true,
+  WEBSSO_KEYSTONE_URL: `${publicUrl}/v3`,
+  WEBSSO_USE_HTTP_REFERER: false,
+  WEBSSO_CHOICES: [["credentials", "Keystone"], ...providers.map((name) => [name, name])],
+  WEBSSO_IDP_MAPPING: Object.fromEntries(providers.map((name) => [name, [name, "openid"]])),
+});
+
+/** Choices of the administrator's Create Network form. The first type is preselected. */
+function networkChoices({ tunnel, providerNetworks }: NonNullable<HorizonArgs["network"]>) {
+  const networks = Object.values(providerNetworks);
+  return {
+    supported_provider_types: [
+      tunnel,
+      ...(networks.some(({ flat = true }) => flat) ? ["flat"] : []),
+      ...(networks.some(({ vlans }) => vlans) ? ["vlan"] : []),
+    ],
+    physical_networks: Object.keys(providerNetworks),
+  };
+}
+
+export function horizon({
+  namespace,
+  publicUrl,
+  cache,
+  keystone,
+  services,
+  identityProviders = [],
+  volumeBackups = false,
+  consoles = true,
+  network,
+  internalTls,
+}: Pick<
+  HorizonArgs,
+  "namespace" | "publicUrl" | "identityProviders" | "volumeBackups" | "consoles" | "network"
+> & {
+  internalTls?: object;
+  cache: { servers: string[] };
+  keystone: Pick<IdentityService, "internalUrl" | "publicUrl">;
+  services: ShownService[];
+}) {
+  const { hostname, protocol } = new URL(publicUrl);
+  const secure = protocol === "https:";
+  const dashboard = wsgi(
+    "openstack_dashboard.wsgi:application=",
+    // Most of the time it waits for the answers of others, of which a page in a browser asks several at once.
+    { port: 8080, threads: 4, health: "/auth/login/", healthHost: hostname },
+    [
+      `--static-map=/static=${files}`,
+      // A browser on a slow line takes its files without a thread of the dashboard's.
+      "--offload-threads=1",
+      // An image that a browser uploads goes through here: with Glance itself only browsers that CORS lets in may speak.
+      "--route=^/api/glance/images/$ harakiri:3600",
+    ],
+  );
+  return {
+    name: "horizon",
+    catalog: [],
+    databases: {},
+    workloads: {
+      dashboard: {
+        ...dashboard,
+        // Into the volume that stays while the pod does: a container that is restarted finds them.
+        init: {
+          files: {
+            command: [
+              "/bin/sh",
+              "-euc",
+              `${djangoAdmin} collectstatic --noinput --verbosity=0; ${djangoAdmin} compress --verbosity=0`,
+            ],
+          },
+        },
+        env: [
+          { name: "DJANGO_SETTINGS_MODULE", value: "openstack_dashboard.settings" },
+          { name: "PYTHONPATH", value: "/programs" },
+          { name: "OS_SETTINGS__SECRET_KEY", secret: "horizon-secret-key", key: "password" },
+          // Its plugin asks Keystone at every page whether the cloud has the service.
+          ...(services.some(({ service }) => service === "masakari")
+            ? [{ name: "LOCAL_PLUGINS", value: "masakaridashboard" }]
+            : []),
+        ],
+        volumes: { programs: { path: "/programs", files: ["local.py", "horizon_login.py"] } },
+      },
+    },
+    secrets: { "secret-key": "password" },
+    migrations: {},
+    texts: policyCopies(services),
+    peers: portsOf(services),
+    config: config("horizon", {
+      "local_settings.py": {
+        settings: {
+          ALLOWED_HOSTS: [hostname, `horizon-dashboard.${namespace}.svc`],
+          CSRF_TRUSTED_ORIGINS: [publicUrl],
+          CSRF_COOKIE_SECURE: secure,
+          SESSION_COOKIE_SECURE: secure,
+          // No one but the gateway speaks to it then, and the gateway sets the header whatever its clients say.
+          // The client's address in the log of logins.
+          SECURE_PROXY_ADDR_HEADER: "HTTP_X_FORWARDED_FOR",
+          ...(secure ? { SECURE_PROXY_SSL_HEADER: ["HTTP_X_FORWARDED_PROTO", "https"] } : {}),
+          // Sessions hold a token and its catalogue, too much for a cookie. Whoever loses a server logs in again.
+          CACHES: {
+            default: {
+              BACKEND: "django.core.cache.backends.memcached.PyMemcacheCache",
+              LOCATION: cache.servers,
+              // A server that is away is left out at once, by each thread for itself, and asked again after so many
+              // seconds: whoever had a session there logs in again each time.
+              OPTIONS: {
+                ...{ ignore_exc: true, connect_timeout: 2, timeout: 2 },
+                ...{ retry_attempts: 0, dead_timeout: 300 },
+              },
+            },
+            // Each pod's own. With those of a pod that has other panels, it would not find its compressed files.
+            template_fragments: { BACKEND: "django.core.cache.backends.locmem.LocMemCache" },
+          },
+          OPENSTACK_KEYSTONE_URL: `${keystone.internalUrl}/v3`,
+          OPENSTACK_ENDPOINT_TYPE: "internalURL",
+          ...(internalTls ? { OPENSTACK_SSL_CACERT: authorityFile } : {}),
+          ...(identityProviders.length > 0 ? webLogin(identityProviders, keystone) : {}),
+          // People may be in any domain. Who names none is in the default one.
+          OPENSTACK_KEYSTONE_MULTIDOMAIN_SUPPORT: true,
+          AUTHENTICATION_URLS: ["horizon_login", "openstack_auth.urls"],
+          // An empty string hides the console tab and its links.
+          CONSOLE_TYPE: consoles ? "VNC" : "",
+          OPENSTACK_CINDER_FEATURES: { enable_backup: volumeBackups },
+          ...(network ? { OPENSTACK_NEUTRON_NETWORK: networkChoices(network) } : {}),
+          STATIC_ROOT: files,
+          // Django's own loggers would write to nobody but administrators, by mail.
+          LOGGING: {
+            version: 1,
+            disable_existing_loggers: false,
+            formatters: { line: { format: "%(asctime)s %(levelname)s %(name)s %(message)s" } },
+            handlers: { stderr: { class: "logging.StreamHandler", formatter: "line" } },
+            root: { handlers: ["stderr"], level: "INFO" },
+          },
+        },
+      },
+    }),
+  } satisfies ServiceDescription<Config<"horizon">>;
+}

@@ -1,0 +1,88 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { environmentName } from "../../service/configuration";
+import { consumer, type ServiceDescription, wsgi } from "../../service/description";
+import { instanceMonitor, type InstanceMonitorArgs } from "./instance-monitor";
+import { besidePipelines } from "../../service/pipelines";
+import { environment, isRecent, pythonCommand } from "../../service/program";
+import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+import { serviceDomain, serviceProject } from "../../service/shared-config";
+
+/** `Given` is inferred: the configuration as it is written. */
+export interface MasakariArgs<Given = object> extends OpenStackServiceArgs<Checked<"masakari", Given>> {
+  keystone: IdentityService;
+  /** Watches the servers of compute nodes with libvirt. Default: only whole nodes are watched. */
+  monitor?: InstanceMonitorArgs;
+}
+
+/** Masakari: starts the servers of a lost compute node on others. https://docs.openstack.org/masakari/latest/ */
+export class Masakari<const Given = object> extends OpenStackService {
+  constructor(name: string, args: MasakariArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
+    super("Masakari", name, masakari(args), args, opts);
+  }
+}
+
+const file = "masakari.conf";
+
+export function masakari({
+  region,
+  keystone,
+  monitor,
+}: Pick<MasakariArgs, "region" | "monitor"> & { keystone: Pick<IdentityService, "internalUrl"> }) {
+  // It logs in to Nova by options of its own.
+  const env = [
+    {
+      name: environmentName("DEFAULT", "os_privileged_user_password"),
+      secret: "masakari-keystone",
+      key: "password",
+    },
+  ];
+  const pipelines = besidePipelines("masakari");
+  const instances = monitor && instanceMonitor(monitor, region, keystone);
+  return {
+    ...instances,
+    name: "masakari",
+    catalog: [{ type: "instance-ha", name: "masakari", workload: "api", path: "/v1/%(project_id)s" }],
+    databases: { masakari: "database" },
+    messaging: true,
+    workloads: {
+      api: {
+        ...wsgi("masakari.cmd.api:initialize_application", { port: 15868, health: "/" }),
+        ...pipelines,
+        env: [...env, ...pipelines.env],
+      },
+      engine: consumer([`${environment}/bin/masakari-engine`], { env }),
+      // Masakari's own, which asks Kubernetes, came with 2025.2.
+      hostmonitor: {
+        command: () => pythonCommand("lost_nodes.py", `/etc/masakari/${file}`, region),
+        // One of them may be on the node that is lost.
+        scales: "by hand",
+        clusterRules: [{ apiGroups: [""], resources: ["nodes"], verbs: ["list"] }],
+        databases: [],
+        checks: { ready: isRecent("/tmp/watched"), alive: isRecent("/tmp/tried") },
+        dependsOn: ["Deployment/api"],
+      },
+      ...instances?.workloads,
+    },
+    checksUpgrades: true,
+    migrations: { "db-sync": [`${environment}/bin/masakari-manage`, "db", "sync"] },
+    jobOptions: {},
+    calls: ["nova"],
+    config: config("masakari", {
+      [file]: {
+        DEFAULT: {
+          nova_catalog_admin_info: "compute:nova:internalURL",
+          os_region_name: region,
+          os_privileged_user_name: "masakari",
+          os_privileged_user_tenant: serviceProject,
+          os_privileged_user_auth_url: `${keystone.internalUrl}/v3`,
+          os_user_domain_name: serviceDomain,
+          os_project_domain_name: serviceDomain,
+          // Seconds until Nova sees that a node is down: it does before the monitor says so.
+          wait_period_after_service_update: 5,
+        },
+      },
+      ...instances?.config,
+    }),
+  } satisfies ServiceDescription<Config<"masakari">>;
+}

@@ -1,0 +1,233 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { podNames } from "../../chart/stateful-set";
+import { apiPorts } from "../../service/api-ports";
+import { untilListening } from "../../service/await-connections";
+import { environmentName } from "../../service/configuration";
+import { consumer, type Pod, type ServiceDescription, type Workload, wsgi } from "../../service/description";
+import { keyManager, keyManagerClient } from "../../service/key-manager";
+import type { Neutron } from "../neutron";
+import { type Compute, type ComputeGroup, computeOptions, computeWorkloads, groupFiles } from "./compute";
+import { consolePorts } from "./libvirt";
+import { bareMetal } from "./bare-metal";
+import { certificates, certificatesJob, serversMove } from "./migration";
+import { fileLayout, schedulerFile } from "./program-files";
+import { reservationFilters } from "./reservations";
+import { environment, pythonCommand } from "../../service/program";
+import { seed } from "../../service/seed";
+import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+import { serviceClean } from "../../service/service-clean";
+import { originOf } from "../../service/service-url";
+import { greenPool } from "../../service/shared-config";
+import type { EnvValues } from "../../service/values";
+
+/** `Given` is inferred: the configuration as it is written. */
+export interface NovaArgs<Given = {}> extends OpenStackServiceArgs<Checked<"nova", Given>> {
+  keystone: IdentityService;
+  /** What runs servers on the nodes. */
+  compute: Compute;
+  /** Compute nodes with settings of their own, by a name for them. */
+  computeGroups?: Record<string, ComputeGroup>;
+  /** How users see the screens of their servers: in a browser, or not at all. Default: novnc. */
+  console?: "novnc" | "none";
+  /** Whether it hands out the machines of Ironic as well. Default: false. */
+  bareMetal?: boolean;
+  /** Whether Blazar reserves its hosts and servers. Default: false. */
+  reservations?: boolean;
+  /** Its agents ask for the instances' metadata. */
+  neutron: Pick<Neutron, "metadataSecret" | "metadataCredentials">;
+}
+
+/** Nova: servers. https://docs.openstack.org/nova/latest/ */
+export class Nova<const Given = {}> extends OpenStackService {
+  constructor(name: string, args: NovaArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
+    const { metadataSecret, metadataCredentials } = args.neutron;
+    super("Nova", name, nova(args), { ...args, reads: { [metadataSecret]: metadataCredentials } }, opts);
+  }
+}
+
+const manage = (...words: string[]) => [`${environment}/bin/nova-manage`, ...words];
+
+/** An API, under one name for all its pods: Nova keeps each name in its list of services for good. */
+const api = (name: string, files: string[]): EnvValues[] => [
+  { name: "OS_DEFAULT__HOST", value: name },
+  // The first one is the paste pipeline, which the image has.
+  {
+    name: "OS_NOVA_CONFIG_FILES",
+    value: [`${environment}/etc/nova/api-paste.ini`, ...files.map((file) => `/etc/nova/${file}`)].join(";"),
+  },
+  // Between requests uwsgi gives green threads no time, and RabbitMQ closes connections without a heartbeat.
+  { name: environmentName("oslo_messaging_rabbit", "heartbeat_in_pthread"), value: "true" },
+];
+
+/** The first scheduler alone looks for new hosts, as Nova wants it: together they would map a host twice. */
+const scheduler = [
+  ...["sh", "-c"],
+  '[ "$(hostname)" = nova-scheduler-0 ] || export OS_SCHEDULER__DISCOVER_HOSTS_IN_CELLS_INTERVAL=-1; exec "$@"',
+  ...["sh", `${environment}/bin/nova-scheduler`],
+];
+
+/** The conductor and the scheduler exit if Placement does not answer when they start. */
+const awaitPlacement = { placement: { command: untilListening("placement-api", apiPorts.placement) } };
+
+const pools = greenPool("database", "api_database");
+
+/** How users see the screens of their servers; Debian's noVNC and the original both have this page. */
+const novnc = { port: 6080, page: "vnc_lite.html" };
+
+const archive: Pod & { schedule: string } = {
+  schedule: "17 3 * * *",
+  // Status 1 says that there was something to do, 0 that there was nothing.
+  command: [
+    ...["/bin/sh", "-c", `"$@" --before "$(date --utc --date='90 days ago' +%F)" || [ $? -eq 1 ]`, "archive"],
+    ...manage("db", "archive_deleted_rows", "--all-cells", "--until-complete", "--purge"),
+  ],
+};
+
+/** What the description depends on. */
+export type NovaSurroundings = Pick<
+  NovaArgs,
+  "namespace" | "region" | "exposed" | "config" | "workers" | "replicas" | "patches"
+> &
+  Pick<NovaArgs, "compute" | "computeGroups" | "console" | "bareMetal" | "reservations"> & {
+    keystone: Pick<IdentityService, "internalUrl">;
+    neutron: Pick<Neutron, "metadataSecret">;
+    internalTls?: object;
+  };
+
+export function nova(args: NovaSurroundings) {
+  const { region, keystone, compute, computeGroups, console = "novnc", neutron, workers = 1 } = args;
+  const { min: consumers } = args.replicas;
+  const sharedSecret: EnvValues = {
+    name: "OS_NEUTRON__METADATA_PROXY_SHARED_SECRET",
+    secret: neutron.metadataSecret,
+    key: "password",
+  };
+  const services = { region_name: region, valid_interfaces: ["internal"] };
+  const consoleUrl = args.exposed?.novncproxy?.publicUrl ?? originOf("nova-novncproxy", novnc.port, args);
+  const driver = computeOptions(compute);
+  const { programFiles, computeFiles, apiFiles } = fileLayout((args.patches ?? []).length > 0);
+  const ofApis = ["nova.conf", ...apiFiles];
+  const machines = args.bareMetal ? bareMetal(region, keystone.internalUrl, computeFiles) : undefined;
+  // New programs understand old messages, not the other way round: the conductor is first, and the API last.
+  const afterConductor = { dependsOn: ["StatefulSet/conductor"] };
+  return {
+    name: "nova",
+    catalog: [{ type: "compute", name: "nova", workload: "api", path: "/v2.1" }],
+    // That of cell0 is said by its mapping alone: scripts/cells.py.
+    databases: { nova_api: "api_database", nova: "database", nova_cell0: null },
+    messaging: true,
+    caching: true,
+    clients: ["service_user", "placement", "neutron", "cinder", keyManagerClient],
+    limits: args.config?.["nova.conf"]?.quota?.driver === "nova.quota.UnifiedLimitsDriver",
+    workloads: {
+      // No StatefulSets as the ones below: they take no messages but replies, and scale with their load.
+      api: {
+        ...wsgi("nova.api.openstack.compute.wsgi:init_application", { port: 8774, health: "/" }),
+        env: api("nova-api", ofApis),
+        files: ofApis,
+        dependsOn: ["StatefulSet/conductor", "StatefulSet/scheduler"],
+      },
+      // For Neutron's agents on the nodes. It has no address outside of the cluster, and believes who knows the secret.
+      metadata: {
+        ...wsgi("nova.api.metadata.wsgi:init_application", { port: 8775, health: "/" }),
+        env: [...api("nova-metadata", ofApis), sharedSecret],
+        files: ofApis,
+        ...afterConductor,
+      },
+      conductor: consumer([`${environment}/bin/nova-conductor`], { env: pools, init: awaitPlacement }),
+      scheduler: consumer(scheduler, {
+        env: pools,
+        init: awaitPlacement,
+        files: ["nova.conf", schedulerFile],
+        ...afterConductor,
+      }),
+      ...(console === "novnc" ? { novncproxy: novncproxy() } : {}),
+      ...computeWorkloads(compute, computeGroups, computeFiles),
+      ...machines?.workloads,
+    },
+    checksUpgrades: true,
+    migrations: {
+      "api-db-sync": manage("api_db", "sync"),
+      cells: pythonCommand("cells.py", `${environment}/bin/nova-manage`),
+      // cell0 and the cell of [database].
+      "db-sync": manage("db", "sync"),
+    },
+    jobOptions: { "discover-hosts": ["DEFAULT.compute_driver"] },
+    ...(compute.driver === "libvirt" && serversMove(compute)
+      ? { secrets: { [certificates]: "filled" }, jobs: { [certificates]: certificatesJob(compute) } }
+      : {}),
+    afterwards: {
+      "online-migrations": { command: manage("db", "online_data_migrations") },
+      // Those that come later, the scheduler finds by itself.
+      "discover-hosts": { command: manage("cell_v2", "discover_hosts", "--verbose") },
+      flavors: {
+        command: seed("api_database", "flavors", pythonCommand("flavors.py", "/etc/nova/nova.conf", region)),
+        databases: ["nova_api"],
+      },
+    },
+    cronJobs: {
+      archive,
+      // Pods of StatefulSets keep their names, and APIs share one: there are such services where there are fewer pods now.
+      "service-clean": {
+        schedule: "7-59/15 * * * *",
+        databases: [],
+        ...serviceClean("/etc/nova/nova.conf", region, "compute", [
+          ...podNames("nova-conductor", consumers),
+          ...podNames("nova-scheduler", consumers),
+        ]),
+      },
+    },
+    overlays: { ...groupFiles(computeGroups), ...machines?.overlays },
+    programFiles,
+    calls: ["glance", "placement", "neutron", "cinder", "barbican", ...(machines?.calls ?? [])],
+    egress: console === "novnc" ? [consolePorts] : [],
+    config: config("nova", {
+      "nova.conf": {
+        ...driver,
+        DEFAULT: {
+          ...driver.DEFAULT,
+          state_path: "/var/lib/nova",
+          // A node that was off starts the servers that ran on it.
+          resume_guests_state_on_host_boot: true,
+        },
+        conductor: { workers },
+        scheduler: { workers, discover_hosts_in_cells_interval: 60 },
+        ...(args.reservations ? { filter_scheduler: reservationFilters } : {}),
+        // Programs of two releases run side by side while nodes are updated.
+        upgrade_levels: { compute: "auto" },
+        vnc: {
+          enabled: console === "novnc",
+          novncproxy_base_url: `${consoleUrl}/${novnc.page}`,
+          novncproxy_port: novnc.port,
+          // The node's address in the cluster, not all that it has: a console asks for no password.
+          server_listen: "$my_ip",
+          server_proxyclient_address: "$my_ip",
+        },
+        glance: services,
+        placement: services,
+        neutron: { ...services, service_metadata_proxy: true },
+        cinder: { catalog_info: "volumev3::internalURL", os_region_name: region },
+        keystone: services,
+        // Goes with users' tokens, which may expire while a server is built.
+        service_user: { send_service_user_token: true },
+        ...keyManager(region, keystone),
+      },
+    }),
+  } satisfies ServiceDescription<Config<"nova">>;
+}
+
+/** A process for each screen that is looked at, which reads the cell's database to see whether it may. */
+function novncproxy(): Workload {
+  return {
+    command: (_, port = novnc.port) => [
+      `${environment}/bin/nova-novncproxy`,
+      ...(port === novnc.port ? [] : [`--vnc-novncproxy_port=${port}`]),
+    ],
+    port: novnc.port,
+    health: `/${novnc.page}`,
+    databases: ["nova"],
+    stateless: true,
+    dependsOn: ["StatefulSet/conductor"],
+  };
+}

@@ -1,0 +1,108 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { type ServiceDescription, wsgi } from "../../service/description";
+import { ovnClient, ovnLogin, withOvnAddresses } from "../ovn/ovn-client";
+import { amphoraProvider } from "./amphora";
+import type { Amphora } from "./amphora-settings";
+import type { Ovn } from "../ovn";
+import { connectedTo } from "../../service/pod-values";
+import { environment } from "../../service/program";
+import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+import { originOf } from "../../service/service-url";
+
+/** `Given` is inferred: the configuration as it is written. */
+export interface OctaviaArgs<Given = object> extends OpenStackServiceArgs<Checked<"octavia", Given>> {
+  /** Neutron's, which balances the load. */
+  ovn: Ovn;
+  /** A second provider, beside OVN's. Default: none. */
+  amphora?: Amphora;
+}
+
+/** Octavia: load balancers. https://docs.openstack.org/octavia/latest/ */
+export class Octavia<const Given = object> extends OpenStackService {
+  constructor(name: string, args: OctaviaArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
+    super("Octavia", name, octavia(args), { ...args, after: args.ovn.ready }, opts);
+  }
+}
+
+/** What the description depends on. */
+export type OctaviaSurroundings = Pick<
+  OctaviaArgs,
+  "namespace" | "region" | "publicUrl" | "replicas" | "workers" | "retain" | "storageClass" | "amphora"
+> & {
+  ovn: Pick<Ovn, "northbound" | "southbound">;
+  database: { host: string; port: number };
+  internalTls?: object;
+};
+
+const provider = "ovn";
+
+export function octavia(args: OctaviaSurroundings) {
+  const { env, volumes } = ovnClient(args.ovn);
+  const amphora = args.amphora && amphoraProvider(args.amphora, args);
+  // It waits for Neutron's answers.
+  const api = wsgi("octavia.api.app:setup_app", { port: 9876, threads: 2, health: "/healthcheck" });
+  return {
+    name: "octavia",
+    catalog: [{ type: "load-balancer", name: "octavia", workload: "api" }],
+    databases: { octavia: "database", ...amphora?.databases },
+    messaging: amphora !== undefined,
+    clients: ["service_auth", "neutron"],
+    workloads: {
+      api: {
+        ...api,
+        command: (...given) => withOvnAddresses(...api.command(...given)),
+        // The provider, which works in the API, tells it by these sockets what has become of load balancers.
+        beside: { "driver-agent": withOvnAddresses(`${environment}/bin/octavia-driver-agent`) },
+        databases: ["octavia"],
+        env: [...env, ...(amphora?.env ?? [])],
+        volumes: { ...volumes, sockets: { path: "/var/run/octavia" } },
+      },
+      // Forgets load balancers that were deleted a week ago, and has the certificates of amphorae renewed.
+      housekeeping: {
+        command: () => [`${environment}/bin/octavia-housekeeping`],
+        scales: false,
+        checks: connectedTo(args.database.host, args.database.port),
+        env: amphora?.env,
+      },
+      ...amphora?.workloads,
+    },
+    // As everywhere else, who may change a project's things may change its load balancers. By default that takes roles
+    // that only Octavia knows.
+    policies: {
+      "load-balancer:observer_and_owner": "rule:project-reader",
+      "load-balancer:member_and_owner": "rule:project-member",
+    },
+    migrations: {
+      "db-sync": [`${environment}/bin/octavia-db-manage`, "upgrade", "head"],
+      ...amphora?.migrations,
+    },
+    jobOptions: {},
+    jobs: amphora?.jobs,
+    cronJobs: amphora?.cronJobs,
+    secrets: amphora?.secrets,
+    texts: amphora?.texts,
+    calls: ["neutron", ...(amphora?.calls ?? [])],
+    // OVN's databases.
+    peers: [6641, 6642, ...(amphora?.peers ?? [])],
+    config: config("octavia", {
+      "octavia.conf": {
+        api_settings: {
+          api_base_uri: args.publicUrl,
+          healthcheck_enabled: true,
+          enabled_provider_drivers: { [provider]: "OVN", ...(amphora ? { amphora: "HAProxy" } : {}) },
+          default_provider_driver: provider,
+        },
+        driver_agent: { enabled_provider_agents: [provider] },
+        neutron: {
+          region_name: args.region,
+          valid_interfaces: ["internal"],
+          // OVN's provider asks at Neutron's public URL, whatever the other options say.
+          endpoint_override: originOf("neutron-api", 9696, args),
+        },
+        ovn: ovnLogin,
+        ...amphora?.config["octavia.conf"],
+      },
+    }),
+  } satisfies ServiceDescription<Config<"octavia">>;
+}

@@ -1,0 +1,47 @@
+import { UserError } from "../lib/error";
+import { inPairs } from "../lib/pairs";
+import { debianImage } from "./debian-image";
+import { type DebianImage, debianImages, type ProgramImage, programImages, registry } from "./definitions";
+import { programImage } from "./program-image";
+import { buildGo } from "./tools/go";
+
+/** An image as a file. */
+export interface ImageArchive {
+  reference: string;
+  /** OCI archive, uncompressed. */
+  archive: string;
+}
+
+/** Builds the images of the references that are of this registry, or finds them in the cache. */
+export async function buildImages(references: string[]): Promise<ImageArchive[]> {
+  const images = imagesToBuild(references);
+  // One at a time: Go programs share most packages, which concurrent builds would compile twice.
+  for (const image of images) if ("program" in image) await buildGo(image.program);
+  return inPairs(images.map((image) => () => buildImage(image)));
+}
+
+export async function buildImage(image: ProgramImage | DebianImage): Promise<ImageArchive> {
+  const archive =
+    "program" in image ? await programImage(image, await buildGo(image.program)) : await debianImage(image);
+  return { reference: image.reference, archive };
+}
+
+/** What is to be built so that all references can be used; those of other registries are left to the node. */
+export function imagesToBuild(references: string[]): (ProgramImage | DebianImage)[] {
+  const known = [...programImages, ...debianImages];
+  const own = [...new Set(references)].filter((reference) => reference.startsWith(`${registry}/`));
+  return own.map((reference) => {
+    const image = known.find((one) => one.reference === reference);
+    if (image) return image;
+    const name = reference.slice(0, reference.lastIndexOf(":") + 1);
+    const tags = known.flatMap((one) =>
+      one.reference.startsWith(name) ? one.reference.slice(name.length) : [],
+    );
+    throw new UserError(`this project cannot build ${reference}`, {
+      remedy:
+        tags.length > 0
+          ? `set the release to one that it builds: ${tags.join(", ")}; or set image to an image in another registry`
+          : "set image to an image in another registry",
+    });
+  });
+}
