@@ -76,7 +76,7 @@ load: export LOAD_SECONDS = $(SECONDS)
 load: node_modules/.ready ## many clients at once on the running cloud; CLIENTS=30, SECONDS=20, SERVICES="neutron nova", RECORDS=2000
 	@$(local) load --stack $(STACK) --clients="$$CLIENTS" --seconds="$$LOAD_SECONDS" --services="$$SERVICES" --records="$$RECORDS"
 
-bench: node_modules/.ready ## measure times, disk and memory; ONLY="start updates" for parts; STACK=base adds the failure tests; SERVICES=all or "octavia zaqar"
+bench: node_modules/.ready ## measure times, disk and memory; ONLY="start updates" for parts; STACK=base adds the failure tests; SERVICES=all or "octavia designate"
 	@$(local) bench --stack $(STACK)
 
 golden: node_modules/.ready ## regenerate test/golden, for review with git diff
@@ -85,7 +85,7 @@ golden: node_modules/.ready ## regenerate test/golden, for review with git diff
 schema: node_modules/.ready ## write charts/openstack-service/values.schema.json from the types
 	@npm run --silent schema
 
-reference: node_modules/.ready ## regenerate docs/reference, the JSON Schema of stack files, and the descriptions in Pulumi.yaml
+reference: node_modules/.ready ## regenerate what follows from the definitions and the CLI: docs/reference, Pulumi.yaml, the JSON Schema, releases/services.json
 	@node --import tsx local/reference/main.ts
 
 check: node_modules/.ready ## types and formatting

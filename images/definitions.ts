@@ -1,9 +1,9 @@
 import { join } from "node:path";
+import { envoyProgram } from "./envoy";
+import { goPrograms } from "./go-programs";
+import type { ImageConfig } from "./oci";
 import { goModule, type GoProgram } from "./tools/go";
 import { buildHelm } from "./tools/helm";
-import { goPrograms } from "./go-programs";
-import { envoyProgram } from "./envoy";
-import type { ImageConfig } from "./oci";
 
 /** Registry of the images that are built here; no server answers to the name. */
 export const registry = "genestack.local";

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { join } from "node:path";
-import { UserError } from "../lib/error";
 import { explainFullDisk } from "../lib/cache";
+import { UserError } from "../lib/error";
 import { project } from "../lib/paths";
 import { step } from "../lib/progress";
 import { attempt, run } from "../lib/run";

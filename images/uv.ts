@@ -1,7 +1,7 @@
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../lib/error";
 import { cached, hashOf } from "../lib/cache";
+import { UserError } from "../lib/error";
 import { attempt, run } from "../lib/run";
 
 const version = "0.13.9";

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
+import { goModule } from "../images/tools/go";
 import { project } from "../lib/paths";
 import { step } from "../lib/progress";
-import { goModule } from "../images/tools/go";
 
 const vendor = join(project, "charts", "vendor");
 const mariadb = "25.10.4";

@@ -1,11 +1,11 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../lib/error";
-import { versions } from "../releases/versions";
-import { cached, hashOf } from "../lib/cache";
 import { installPackages, uvFile } from "../images/uv";
+import { cached, hashOf } from "../lib/cache";
+import { UserError } from "../lib/error";
 import { requirements } from "../lib/paths";
 import { run } from "../lib/run";
+import { versions } from "../releases/versions";
 
 /** Services whose plugin of the command is not python-<service>client, or that need none. */
 const plugins: Record<string, string[]> = {

@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from "commander";
-import { withLogOnStderr, withProgress } from "../cli/output";
 import { createProgram } from "../cli/commands";
 import type { CliCommand } from "../cli/commands/base";
+import { withLogOnStderr, withProgress } from "../cli/output";
 
 type Action = "stop" | "start" | "drain" | "partition" | "slow" | "fill" | "heal";
 

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { cache, state } from "../lib/paths";
 import { trust } from "./authorities";
 import { stateBackend } from "./environment";
 import { exclusively } from "./exclusive";
 import { deleteCluster, stopCluster } from "./node";
-import { cache, state } from "../lib/paths";
 import { forgetSalts } from "./stack";
 
 /** Stops the local cluster and keeps its data. */

@@ -1,7 +1,7 @@
 import { existsSync, renameSync } from "node:fs";
 import { UserError } from "../lib/error";
-import { destroyCluster, down } from "./down";
 import { state } from "../lib/paths";
+import { destroyCluster, down } from "./down";
 import { forgetSalts } from "./stack";
 import { prepareTools } from "./up";
 

@@ -3,11 +3,11 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { UserError } from "../lib/error";
 import { backendUrl } from "../lib/file-backend";
+import { bin, project, state } from "../lib/paths";
 import { trustVariables } from "./authorities";
 import { hostClient } from "./client";
 import { kubeconfig } from "./kubeconfig";
 import { clusterNodes, type Node } from "./node/node";
-import { bin, project, state } from "../lib/paths";
 import { installPulumi } from "./pulumi";
 
 /** Where a stack is deployed: the cluster that this project starts, or the one that KUBECONFIG names. */

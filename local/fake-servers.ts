@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Node } from "./node/node";
 import { attempt, run } from "../lib/run";
+import type { Node } from "./node/node";
 
 /*
  * Until servers were real on the local cluster, they were rows in Nova's database, of its fake driver. Such a cloud is taken

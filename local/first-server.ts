@@ -1,14 +1,15 @@
 import { join } from "node:path";
-import { computeOf, footprints } from "../settings/footprints";
+import { computeOf } from "../components/openstack/nova/settings";
+import { run } from "../lib/run";
+import { footprints, specOf } from "../settings/footprints";
 import type { Settings } from "../settings/schema";
 import { hostClient } from "./client";
 import { guestImage } from "./guest-image";
 import { virtualises } from "./node-features";
-import { run } from "../lib/run";
 
 /** Whether the local cluster runs servers that boot: not the rows of the fake driver. */
 export const hasServers = (settings: Settings): boolean =>
-  settings.services.includes("nova") && computeOf(settings).driver === "libvirt";
+  settings.services.includes("nova") && computeOf(specOf(settings)).driver === "libvirt";
 
 /** How this machine runs them, in one line. */
 export const howServersRun = (): string =>

@@ -1,11 +1,11 @@
 import * as http from "node:http";
 import * as https from "node:https";
 import { isIPv4 } from "node:net";
+import { attempt, run } from "../lib/run";
 import { addresses } from "../settings/addresses";
 import type { Settings } from "../settings/schema";
 import { readAuthority } from "./authorities";
 import { prepareFirstServer } from "./first-server";
-import { attempt, run } from "../lib/run";
 
 /*
  * What users of a cloud wait for first, while it comes up. For `make bench`.

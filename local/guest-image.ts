@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { cached, hashOf } from "../lib/cache";
 import { aptOptions, sourcesOf } from "../images/debian";
+import { cached, hashOf } from "../lib/cache";
 import { logs } from "../lib/paths";
 import { run } from "../lib/run";
 

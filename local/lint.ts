@@ -1,10 +1,10 @@
 import { join } from "node:path";
-import { UserError } from "../lib/error";
-import { cached, hashOf } from "../lib/cache";
+import { buildGo, type GoProgram } from "../images/tools/go";
 import { installPackages, uvFile } from "../images/uv";
+import { cached, hashOf } from "../lib/cache";
+import { UserError } from "../lib/error";
 import { project } from "../lib/paths";
 import { attempt } from "../lib/run";
-import { buildGo, type GoProgram } from "../images/tools/go";
 
 /** Files that are older than the linters are left as they are. */
 const firstLinted = "8a40adffdeef8a60ce137df3340cccdf8e591bae";
@@ -17,7 +17,7 @@ const actionlint: GoProgram = {
   package: "github.com/rhysd/actionlint/cmd/actionlint",
 };
 
-/** Lints the files that are newer than the linters, tests too, and checks the types of the whole source. */
+/** Lints the files that are newer than the linters, tests too, and checks the types, imports and dead code of the whole source. */
 export async function lint(): Promise<string[]> {
   const moved = await movedFiles();
   const changed = await filesSince("AM");
@@ -36,6 +36,13 @@ export async function lint(): Promise<string[]> {
   const node = join(project, "node_modules", ".bin");
   const checks: [name: string, command: string, args: string[], files: string[]][] = [
     ["tsc", join(node, "tsc"), ["--noEmit", "--project"], ["tsconfig.json"]],
+    [
+      "dependency-cruiser",
+      join(node, "depcruise"),
+      [],
+      ["index.ts", "cli", "components", "images", "lib", "local", "policy", "releases", "settings"],
+    ],
+    ["knip", join(node, "knip"), ["--no-progress", "--config"], ["knip.jsonc"]],
     ["prettier", join(node, "prettier"), ["--check", "--log-level=warn", "--ignore-unknown"], changed],
     ["eslint", join(node, "eslint"), ["--max-warnings=0"], ending(/\.(ts|js|cjs|mjs)$/)],
     ["ruff", join(python, "ruff"), ["check", "--quiet"], ending(/\.py$/)],

@@ -1,15 +1,15 @@
 import { parseArgs } from "node:util";
+import { explainFullDisk } from "../lib/cache";
 import { messageOf, UserError } from "../lib/error";
 import { didYouMean } from "../lib/nearest";
+import { interruptChildren } from "../lib/run";
 import { footprints } from "../settings/footprints";
 import { bench } from "./bench";
-import { explainFullDisk } from "../lib/cache";
 import { vendorCharts } from "./charts";
 import { destroy, distclean, down } from "./down";
 import { load } from "./load";
 import { loadOptions } from "./load/options";
 import { maximumNodes } from "./node/node";
-import { interruptChildren } from "../lib/run";
 import { status } from "./status";
 import { testCloud } from "./tempest";
 import { test, testAll } from "./test";

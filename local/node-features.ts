@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync, readdirSync, readlinkSync } from "node:fs";
+import type { Feature, NodeNeed } from "../components/service/needs";
 import { UserError } from "../lib/error";
-import type { Feature, NodeNeed } from "../settings/node-needs";
 import { attempt } from "../lib/run";
 import { textOf } from "../lib/text";
 

@@ -1,9 +1,9 @@
 import { cpSync, rmSync } from "node:fs";
 import { extname, join } from "node:path";
 import { messageOf } from "../lib/error";
-import { vendorCharts } from "./charts";
 import { project } from "../lib/paths";
 import { run } from "../lib/run";
+import { vendorCharts } from "./charts";
 
 /*
  * Fills dist, which is what a package has of the project: its program as JavaScript with types, the charts, and all else as

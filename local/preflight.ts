@@ -2,11 +2,11 @@ import { existsSync } from "node:fs";
 import { connect } from "node:net";
 import { totalmem } from "node:os";
 import { buildProblems, freeDisk, type Problem, refuseMachine } from "../images/machine";
+import { cache, project } from "../lib/paths";
+import { attempt } from "../lib/run";
 import { clusterIsThere } from "./node";
 import { network, type Node } from "./node/node";
 import { otherCheckout } from "./node/owner";
-import { cache, project } from "../lib/paths";
-import { attempt } from "../lib/run";
 import { toolsAreBuilt } from "./tools";
 
 const gibibyte = 2 ** 30;

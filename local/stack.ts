@@ -2,13 +2,13 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "no
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { UserError } from "../lib/error";
+import { project, state } from "../lib/paths";
+import { processId } from "../lib/process-id";
+import { attempt, interruptChildren, run } from "../lib/run";
 import { overlaid, overlayOf } from "../settings/overlay";
 import type { Settings } from "../settings/schema";
 import { errorsIn, summaryIn } from "./diagnostics";
 import { watchImagePulls } from "./image-pulls";
-import { project, state } from "../lib/paths";
-import { processId } from "../lib/process-id";
-import { attempt, interruptChildren, run } from "../lib/run";
 
 const salts = join(state, "salts");
 

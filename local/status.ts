@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
+import { attempt } from "../lib/run";
 import { environment } from "./environment";
 import { kubeconfig } from "./kubeconfig";
 import { clusterStatus } from "./node";
-import { attempt } from "../lib/run";
 import { stackOutputs } from "./stack";
 
 /** Prints what runs: the cluster's processes, its nodes, its pods, the endpoints. */

@@ -1,4 +1,8 @@
 import { existsSync } from "node:fs";
+import { buildImages } from "../images";
+import { project } from "../lib/paths";
+import { duration, step } from "../lib/progress";
+import { run } from "../lib/run";
 import { hostsOf } from "../settings/addresses";
 import { footprints } from "../settings/footprints";
 import { imagesOf } from "../settings/images";
@@ -11,16 +15,12 @@ import { type Cluster, environment, kubeconfigOf, writeEnvironment } from "./env
 import { exclusively } from "./exclusive";
 import { hasFakeDriver, leaveFakeDriver, renewOpenvswitch } from "./fake-servers";
 import { hasServers, howServersRun, prepareFirstServer } from "./first-server";
-import { buildImages } from "../images";
 import { startCluster } from "./node";
 import { type ClusterOptions, keptOptions, optionsToStart } from "./node/cluster-options";
 import { leadNames } from "./node/names";
 import { leastNodes, type Node, nodeCount, nodesOf, nodesToStart } from "./node/node";
 import { refuseOwnLibvirt, refuseUnmetNeeds } from "./node-features";
-import { project } from "../lib/paths";
 import { preflight } from "./preflight";
-import { duration, step } from "../lib/progress";
-import { run } from "../lib/run";
 import { prepareStack, stackOutputs, stackSettings, updateStack } from "./stack";
 import { installTools } from "./tools";
 

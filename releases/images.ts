@@ -1,5 +1,6 @@
 import digests from "./digests.json";
-import { type ImageName, publishedBuild, publishedReference, tableReleases } from "./image-table";
+import { type ImageName, publishedBuild, publishedReference } from "./image-table";
+import { tableReleases } from "./publishers";
 import type { Component, Release } from "./versions";
 
 /** Image references of everything that the cloud runs. */

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { backupTarget } from "../components/backup/target";
+import { definitions } from "../components/openstack/definitions";
 
 const schedule = z
   .string()
@@ -26,7 +27,9 @@ export const pointName = /^(latest|\d{8}T\d{6}Z)$/;
  * Services whose databases may go back alone. Rows of the others belong to each other, to OVN, and to what runs on compute
  * nodes.
  */
-export const restorable = ["keystone", "glance", "barbican", "heat", "designate", "masakari"] as const;
+export const restorable = definitions
+  .filter((service) => "backup" in service && "restorableAlone" in service.backup)
+  .map(({ name }) => name);
 
 /** The data that the cloud is to have, see `genestack restore`. */
 export const restore = z

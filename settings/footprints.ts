@@ -1,6 +1,7 @@
-import type { Network } from "../components/openstack/ovn/network";
 import type { VolumeBackend } from "../components/openstack/cinder/backends";
 import type { VolumeBackup } from "../components/openstack/cinder/backup";
+import type { ComputeSettings } from "../components/openstack/nova/settings";
+import type { Network } from "../components/openstack/ovn/network";
 import type { Settings } from "./schema";
 
 /** Sizes and counts that differ between a production cloud and a small machine. Sizes are Kubernetes quantities. */
@@ -31,7 +32,7 @@ export interface Footprint {
   /** Where backups of volumes lie, where the settings do not say. */
   backup: VolumeBackup;
   /** What runs servers on the nodes, where the settings do not say. */
-  compute: NonNullable<Settings["nova"]["compute"]>;
+  compute: ComputeSettings;
   /** MiB of memory on each of these nodes that are no server's: Kubernetes and its pods have them. */
   reservedMemory: number;
 }
@@ -85,18 +86,16 @@ const aio: Footprint = {
 
 export const footprints = { base, aio };
 
-/** What runs servers on the nodes, as the settings say it or the footprint that they name. */
-export function computeOf(
-  settings: Settings,
-  footprint = footprints[settings.footprint],
-): Footprint["compute"] {
-  const compute = settings.nova.compute ?? footprint.compute;
-  const { labels } = settings.nodes.compute;
-  return labels ? { ...compute, nodes: labels } : compute;
-}
-
 /** The footprint that settings name, with what they say of all containers. */
 export const footprintOf = ({ footprint, containers }: Settings): Footprint => ({
   ...footprints[footprint],
   ...containers,
 });
+
+/** Everything that decides what a cloud consists of. */
+export interface Spec {
+  settings: Settings;
+  footprint: Footprint;
+}
+
+export const specOf = (settings: Settings): Spec => ({ settings, footprint: footprintOf(settings) });

@@ -85,6 +85,9 @@ export const internalTls = z
   .union([z.stringbool({ truthy: ["true"], falsy: ["false"] }), z.strictObject({ issuer: name })])
   .default(false);
 
+/** The GatewayClass of the controller that the stack installs. */
+export const gatewayClass = "genestack";
+
 /** Whether the cluster has nothing that makes Gateways, or nothing that is to be used. */
 export const installsGateway = (gateway: GatewaySettings): boolean =>
   gateway !== undefined && "certificate" in gateway && gateway.class === undefined;

@@ -1,27 +1,15 @@
 import type { z } from "zod";
+import type { Draft, ServiceDefinition } from "../components/service/definition";
 import { UserError } from "../lib/error";
 import { didYouMean } from "../lib/nearest";
-import {
-  backendGroups,
-  undeclaredBackends,
-  type VolumeBackend,
-} from "../components/openstack/cinder/backends";
-import { clashes, lacksMethod } from "../components/openstack/keystone/identity-providers";
-import { storeGroups, usualStores } from "../components/openstack/glance/stores";
 import { checkConfiguration, errorsOf, type Files, findingText } from "../releases/catalogue/check";
 import { checkPolicies } from "../releases/catalogue/check-policies";
 import { translateConfiguration } from "../releases/catalogue/translate";
 import { versions } from "../releases/versions";
 import { coerce, remedyFor } from "./coerce";
-import { footprints } from "./footprints";
-import {
-  requirements,
-  schema,
-  type ServiceName,
-  serviceNames,
-  type Settings,
-  type SettingsInput,
-} from "./schema";
+import { footprints, type Spec } from "./footprints";
+import { requirements, schema, type Settings, type SettingsInput } from "./schema";
+import { services } from "./services";
 
 /**
  * Parses a stack's configuration as Pulumi hands it over: `genestack:<key>` -> text, objects and lists as JSON.
@@ -38,21 +26,16 @@ export function readSettings(
     .map(([key, text]) => [key.slice("genestack:".length), parse(text)]);
   const input = coerceSettings(Object.fromEntries(given));
   const result = schema.safeParse(input);
-  const wrong = [
-    ...serviceNames.flatMap((service) => wrongOptions(service, input)),
-    ...wrongOptionsOfGroups(input.nova),
-    ...wrongOptionsOfDomains(input.keystone),
-    ...wrongOptionsOfDrivers(input),
-  ];
+  const draft = draftOf(input);
+  const wrong = services.flatMap((service) => wrongOptions(service, draft));
   const problems = [
     ...(result.success
       ? missingRequirements(result.data.services)
       : result.error.issues.flatMap((issue) => explain(issue, input))),
     ...plainSecrets(input, isSecret),
-    ...undeclared(input),
-    ...wrongProviders(input),
+    ...services.flatMap((service) => service.wrongSettings?.(draft) ?? []),
     ...wrong,
-    ...serviceNames.flatMap((service) => wrongPolicies(service, input)),
+    ...services.flatMap((service) => wrongPolicies(service, draft)),
   ];
   if (problems.length > 0)
     throw new UserError(
@@ -80,19 +63,36 @@ export function cloudSettings(given: SettingsInput): Settings {
 /** Settings as people write them, in the forms that the schema and the options of the services have. */
 export function coerceSettings(given: Record<string, unknown>): Record<string, unknown> {
   const input = coerce(schema, given) as Record<string, unknown>;
-  const services = serviceNames.filter((service) => input[service] !== undefined);
-  return { ...input, ...Object.fromEntries(services.map((service) => [service, withTypes(service, input)])) };
+  const draft = draftOf(input);
+  const valid = services.filter(({ name }) => input[name] !== undefined && draft.settings[name]);
+  return {
+    ...input,
+    ...Object.fromEntries(valid.map((service) => [service.name, withTypes(service, input, draft)])),
+  };
+}
+
+/** The keys that are valid, each by itself. */
+function draftOf(input: Record<string, unknown>): Draft<Spec> {
+  const keys = Object.entries(schema.shape).map(([key, type]) => [key, type.safeParse(input[key]).data]);
+  const settings: Partial<Settings> = Object.fromEntries(keys);
+  return { settings, footprint: settings.footprint && footprints[settings.footprint] };
 }
 
 /** The settings of a service, where the texts among its options are of the types that these have. */
-function withTypes(service: ServiceName, input: Record<string, unknown>): unknown {
-  const own = schema.shape[service].safeParse(input[service]);
-  if (!own.success) return input[service];
-  const { release = versions[service], config, computeGroups } = own.data as Partial<Settings["nova"]>;
+function withTypes(
+  { name: service, optionDefaults }: ServiceDefinition<Spec>,
+  input: Record<string, unknown>,
+  draft: Draft<Spec>,
+): unknown {
+  const {
+    release = versions[service],
+    config,
+    computeGroups,
+  } = draft.settings[service] as Partial<Settings["nova"]>;
   const typed = (part: Files, defaults: Files) =>
     translateConfiguration({ service, release, config: part, defaults });
   const result = { ...(input[service] as object) };
-  if (config) Object.assign(result, { config: typed(config, defaultsOf(service, input)) });
+  if (config) Object.assign(result, { config: typed(config, optionDefaults?.(draft) ?? {}) });
   if (!computeGroups) return result;
   const groups = Object.entries(computeGroups).map(([name, group]) => [
     name,
@@ -133,20 +133,6 @@ function missingRequirements(services: Settings["services"]): string[] {
   );
 }
 
-/** What services set themselves and decides which groups there are. */
-function defaultsOf(service: ServiceName, input: Record<string, unknown>): Files {
-  if (service === "glance") {
-    const stores = schema.shape.glance.safeParse(input.glance).data?.stores ?? usualStores;
-    const { enabled_backends, groups } = storeGroups(stores);
-    return { "glance-api.conf": { DEFAULT: { enabled_backends }, ...groups } };
-  }
-  if (service !== "cinder") return {};
-  const backends = backendsOf(input);
-  return {
-    "cinder.conf": { DEFAULT: { enabled_backends: Object.keys(backends) }, ...backendGroups(backends) },
-  };
-}
-
 /** The mistakes in one of a stack's settings by itself; `input` has all of them. */
 export function wrongSettings(key: string, input: Record<string, unknown>): string[] {
   if (!Object.hasOwn(schema.shape, key))
@@ -154,32 +140,35 @@ export function wrongSettings(key: string, input: Record<string, unknown>): stri
   const result = schema.shape[key as keyof typeof schema.shape].safeParse(input[key]);
   if (!result.success)
     return result.error.issues.flatMap((issue) => explain({ ...issue, path: [key, ...issue.path] }, input));
-  const service = serviceNames.find((name) => name === key);
+  const service = services.find(({ name }) => name === key);
+  if (!service) return [];
+  const draft = draftOf(input);
   return [
-    ...(service ? [...wrongOptions(service, input), ...wrongPolicies(service, input)] : []),
-    ...(service === "nova" ? wrongOptionsOfGroups(input.nova) : []),
-    ...(service === "keystone" ? [...wrongProviders(input), ...wrongOptionsOfDomains(input.keystone)] : []),
-    ...(service === "cinder" ? [...undeclared(input), ...wrongOptionsOfDrivers(input)] : []),
+    ...(service.wrongSettings?.(draft) ?? []),
+    ...wrongOptions(service, draft),
+    ...wrongPolicies(service, draft),
   ];
 }
 
-function backendsOf(input: Record<string, unknown>): Record<string, VolumeBackend> {
-  const footprint = schema.shape.footprint.safeParse(input.footprint);
-  const usual = footprint.success ? footprints[footprint.data].volumes : {};
-  return schema.shape.cinder.safeParse(input.cinder).data?.backends ?? usual;
-}
+const wrongOptions = (service: ServiceDefinition<Spec>, draft: Draft<Spec>): string[] => [
+  ...wrongConfig(service, draft),
+  ...(service.wrongOptions?.(draft) ?? []),
+];
 
 /** The mistakes in the configuration of a service, as far as its settings can be read at all. */
-function wrongOptions(service: ServiceName, input: Record<string, unknown>): string[] {
-  const own = schema.shape[service].safeParse(input[service]);
-  if (!own.success) return [];
-  const { release = versions[service], config = {}, unchecked } = own.data;
+function wrongConfig(
+  { name: service, optionDefaults }: ServiceDefinition<Spec>,
+  draft: Draft<Spec>,
+): string[] {
+  const own = draft.settings[service];
+  if (!own) return [];
+  const { release = versions[service], config = {}, unchecked } = own;
   const findings = checkConfiguration({
     service,
     release,
     config,
     unchecked,
-    defaults: defaultsOf(service, input),
+    defaults: optionDefaults?.(draft) ?? {},
   });
   return errorsOf(findings).map((finding) => {
     const { file, group, option } = finding;
@@ -189,92 +178,13 @@ function wrongOptions(service: ServiceName, input: Record<string, unknown>): str
 }
 
 /** The mistakes in its policies. */
-function wrongPolicies(service: ServiceName, input: Record<string, unknown>): string[] {
-  const own = schema.shape[service].safeParse(input[service]);
-  if (!own.success) return [];
-  const { release = versions[service], config, policies = {} } = own.data;
+function wrongPolicies({ name: service }: ServiceDefinition<Spec>, draft: Draft<Spec>): string[] {
+  const own = draft.settings[service];
+  if (!own) return [];
+  const { release = versions[service], config, policies = {} } = own;
   return errorsOf(checkPolicies({ service, release, policies, config })).map(
     (finding) => `genestack:${service}.policies: ${findingText(finding)}`,
   );
-}
-
-/** The same of groups of compute nodes, whose options are Nova's. */
-function wrongOptionsOfGroups(input: unknown): string[] {
-  const own = schema.shape.nova.safeParse(input);
-  if (!own.success) return [];
-  const { release = versions.nova, config: defaults, computeGroups = {} } = own.data;
-  return Object.entries(computeGroups).flatMap(([group, { config = {} }]) =>
-    errorsOf(checkConfiguration({ service: "nova", release, config, defaults })).map(
-      (finding) => `genestack:nova.computeGroups.${group}.config: ${findingText(finding)}`,
-    ),
-  );
-}
-
-/** The same of domains whose people are in LDAP, whose options are Keystone's. */
-function wrongOptionsOfDomains(input: unknown): string[] {
-  const own = schema.shape.keystone.safeParse(input);
-  if (!own.success) return [];
-  const { release = versions.keystone, config = {}, domains = {} } = own.data;
-  const inDatabase = config["keystone.conf"]?.identity?.domain_configurations_from_database === true;
-  return Object.entries(domains).flatMap(([domain, { ldap, identity = {} }]) => {
-    const key = `genestack:keystone.domains.${domain}`;
-    if (inDatabase)
-      return [
-        `${key}: has no effect with keystone.conf [identity] domain_configurations_from_database; remove one of them`,
-      ];
-    if (ldap.password !== undefined)
-      return [`${key}.ldap.password: is in plain text; store it in a Secret, and set secret to its name`];
-    const findings = checkConfiguration({
-      service: "keystone",
-      release,
-      config: { "keystone.conf": { ldap, identity } },
-    });
-    return errorsOf(findings).map((finding) => `${key}: ${findingText(finding)}`);
-  });
-}
-
-/** What stands in the way of identity providers, each of which is right by itself. */
-function wrongProviders({ keystone, services }: Record<string, unknown>): string[] {
-  const own = schema.shape.keystone.safeParse(keystone).data;
-  const { identityProviders = {}, domains = {}, config } = own ?? {};
-  if (Object.keys(identityProviders).length === 0) return [];
-  const key = "genestack:keystone.identityProviders";
-  const deployed = schema.shape.services.safeParse(services).data;
-  return [
-    ...clashes(identityProviders, Object.keys(domains)).map(([name, why]) => `${key}.${name}: ${why}`),
-    ...(deployed && !deployed.includes("keystone")
-      ? [`${key}: need keystone, which genestack:services does not list; add it or remove them`]
-      : []),
-    ...(lacksMethod(config)
-      ? [`${key}: need the method openid, which keystone.conf [auth] methods lacks; add it there`]
-      : []),
-  ];
-}
-
-/** The same of drivers for volumes that the settings know nothing else of. */
-function wrongOptionsOfDrivers(input: Record<string, unknown>): string[] {
-  const release = schema.shape.cinder.safeParse(input.cinder).data?.release ?? versions.cinder;
-  const defaults = defaultsOf("cinder", input);
-  return Object.entries(backendsOf(input)).flatMap(([name, backend]) => {
-    if (backend.type !== "driver") return [];
-    const config = { "cinder.conf": { [name]: backend.options } };
-    return errorsOf(checkConfiguration({ service: "cinder", release, config, defaults })).map((finding) => {
-      // Those of secrets have one.
-      const remedy =
-        finding.remedy &&
-        "store it in a Secret, set secret to its name, and list the option in secretOptions";
-      return `genestack:cinder.backends.${name}.options: ${findingText({ ...finding, remedy })}`;
-    });
-  });
-}
-
-/** Backends of Cinder's that its configuration alone has. */
-function undeclared(input: Record<string, unknown>): string[] {
-  const { config, unchecked } = schema.shape.cinder.safeParse(input.cinder).data ?? {};
-  return Object.entries({ config, unchecked }).flatMap(([key, files]) => {
-    const wrong = undeclaredBackends(files, backendsOf(input));
-    return wrong ? [`genestack:cinder.${key}: ${wrong}`] : [];
-  });
 }
 
 function explain(issue: z.core.$ZodIssue, input: unknown): string[] {

@@ -1,16 +1,16 @@
 import { isIPv4 } from "node:net";
+import { isDeepStrictEqual } from "node:util";
 import { UserError } from "../lib/error";
 import type { Footprint } from "./footprints";
-import { amphoraImageOf, hasAmphorae } from "./images";
 import type { Settings } from "./schema";
+import { installedServices } from "./services";
 
 /** Refuses choices that are right each by itself, and do not work together. */
 export function checkTogether(settings: Settings, footprint: Footprint): void {
   checkGateway(settings);
   checkInternalTls(settings);
-  checkVolumes(settings, footprint);
-  checkAmphorae(settings, footprint);
-  checkMachineNetwork(settings, footprint);
+  for (const service of installedServices(settings)) service.check?.({ settings, footprint });
+  checkNodeLabels(settings);
   checkRegistryLogin(settings);
 }
 
@@ -36,63 +36,22 @@ function checkInternalTls({ gateway, internalTls, domain }: Settings): void {
     });
 }
 
-function checkVolumes({ services, nova, cinder, ...settings }: Settings, footprint: Footprint): void {
-  if (settings.footprint === "aio" || !services.includes("cinder") || !services.includes("nova")) return;
-  const { driver } = nova.compute ?? footprint.compute;
-  const files = Object.entries(cinder.backends ?? footprint.volumes).find(([, { type }]) => type === "files");
-  if (!files || driver === "fake") return;
-  throw new UserError(
-    `genestack:cinder.backends.${files[0]}: instances cannot attach volumes of type files`,
-    {
-      why: `the files are on one node, but genestack:nova.compute runs the driver ${driver} on several`,
-      remedy: "use backends of type rbd, lvm or nfs; for a trial, use driver: fake or the footprint aio",
-    },
-  );
-}
-
-function checkAmphorae(settings: Settings, footprint: Footprint): void {
-  if (!hasAmphorae(settings)) return;
-  const { driver } = settings.nova.compute ?? footprint.compute;
-  if (!settings.services.includes("nova") || driver === "fake")
-    throw new UserError("genestack:octavia.amphora needs real instances", {
-      remedy:
-        "add nova to genestack:services, with compute.driver libvirt; or remove amphora to use OVN's load balancers",
-    });
-  if (amphoraImageOf(settings) === undefined)
-    throw new UserError("genestack:octavia.amphora: no public registry has an amphora image", {
-      remedy:
-        "run genestack images push REGISTRY, and set genestack:imageRegistry or genestack:octavia.amphora.image",
-    });
-}
-
-function checkMachineNetwork(
-  { services, ironic: { network }, neutron }: Settings,
-  footprint: Footprint,
-): void {
-  if (!services.includes("ironic") || !network) return;
-  if (!services.includes("neutron"))
-    throw new UserError("genestack:ironic.network needs Neutron", {
-      remedy: "add neutron to genestack:services",
-    });
-  const { physicalNetwork, vlan } = network;
-  const provider = (neutron.providerNetworks ?? footprint.network.providerNetworks)[physicalNetwork];
-  const key = `genestack:neutron.providerNetworks.${physicalNetwork}`;
-  if (!provider)
-    throw new UserError(`genestack:ironic.network: physical network "${physicalNetwork}" is not defined`, {
-      remedy: `set its bridge and interface in ${key}`,
-    });
-  if (vlan === undefined ? provider.flat === false : provider.vlans === undefined)
-    throw new UserError(
-      `genestack:ironic.network: ${physicalNetwork} has no ${vlan ? "VLANs" : "flat network"}`,
-      {
-        remedy: vlan ? `set ${key}.vlans, or remove vlan` : `set vlan, or remove ${key}.flat`,
-      },
-    );
-}
-
 function checkRegistryLogin({ imageRegistry, imageRegistryLogin }: Settings): void {
   if (imageRegistry === "" && imageRegistryLogin.username !== undefined)
     throw new UserError("genestack:imageRegistryLogin is set without a registry", {
       remedy: "set genestack:imageRegistry, or remove the credentials",
     });
+}
+
+/** Each role's labels have a second, service-level key. Two different values would silently ignore one. */
+function checkNodeLabels({ nodes, nova, neutron }: Settings): void {
+  const pairs = [
+    ["compute", "nova.compute.nodes", nova.compute?.nodes],
+    ["network", "neutron.nodes", neutron.nodes],
+  ] as const;
+  for (const [role, key, labels] of pairs)
+    if (labels && nodes[role].labels && !isDeepStrictEqual(labels, nodes[role].labels))
+      throw new UserError(`genestack:nodes.${role}.labels and genestack:${key} select different nodes`, {
+        remedy: `remove genestack:${key}`,
+      });
 }

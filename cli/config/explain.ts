@@ -5,9 +5,9 @@ import { environmentName, isSecret } from "../../releases/catalogue/secrets";
 import { explainOption } from "../../releases/catalogue/unknown";
 import type { JsonOption } from "../command";
 import { printJson } from "../output";
-import { readsEnvironment, secretRemedy } from "./managed";
 import { FileView } from "./file-view";
 import { fileMeant } from "./known";
+import { readsEnvironment, secretRemedy } from "./managed";
 import { defaultText, optionLines, shortText } from "./option-text";
 
 /** What is said: lines for people, the same for programs. */

@@ -1,10 +1,10 @@
 import { writeFileSync } from "node:fs";
 import { stringify } from "yaml";
+import type { Configuration } from "../../components/service/configuration";
+import { UserError } from "../../lib/error";
 import { fileCheck } from "../../releases/catalogue/check-file";
 import { type Policies, policyFile } from "../../releases/catalogue/policies";
 import { plain, type Section, typedSections, valueOf } from "../../releases/catalogue/section";
-import type { Configuration } from "../../components/service/configuration";
-import { UserError } from "../../lib/error";
 import { type Component, versions } from "../../releases/versions";
 import { type JsonOption, UsageError } from "../command";
 import { printJson } from "../output";
@@ -12,8 +12,8 @@ import { chartLists, type ConfSection, confSections, serviceOfValues, variants }
 import { type Judgement, judge } from "./judge";
 import { type Subject, subjectOf } from "./known";
 import { ownConfiguration } from "./own-config";
-import { configurationOf, leaveOutRefused } from "./refused";
 import { judgePolicies, policyPath } from "./policies";
+import { configurationOf, leaveOutRefused } from "./refused";
 import { reportText } from "./report";
 import { isStackFile } from "./stack-file";
 import { type ChartValues, mergeValues, readValuesFile, type Tree, type ValuesFile } from "./values";

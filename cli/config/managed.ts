@@ -26,7 +26,7 @@ const rules: Rule[] = [
   {
     by: "the component, from Keystone's settings",
     groups:
-      /^(keystone_authtoken|service_user|[a-z_]+_service_user|service_auth|service_credentials|trustee|nova|neutron|cinder|glance|ironic|placement|designate|barbican|swift|service_catalog|inspector|keystone|keystone_fetcher|fetcher_keystone|oslo_limit|clients_keystone|keystone_auth|blazar_.*|DEFAULT)$/,
+      /^(keystone_authtoken|service_user|[a-z_]+_service_user|service_auth|service_credentials|trustee|nova|neutron|cinder|glance|ironic|placement|designate|barbican|swift|service_catalog|inspector|keystone|keystone_fetcher|fetcher_keystone|oslo_limit|clients_keystone|keystone_auth|DEFAULT)$/,
     options:
       /^(auth_type|auth_section|auth_url|auth_uri|auth_version|www_authenticate_uri|username|password|user_domain_(name|id)|project_(name|id)|project_domain_(name|id)|service_token_roles(_required)?|service_type)$/,
   },

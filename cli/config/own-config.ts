@@ -1,8 +1,8 @@
 import { type Configuration, mergeConfiguration } from "../../components/service/configuration";
 import type { ServiceDescription } from "../../components/service/description";
 import { sharedConfiguration, sharedEnvironment } from "../../components/service/shared-config";
-import type { EnvValues } from "../../components/service/values";
 import type { Surroundings } from "../../components/service/surroundings";
+import type { EnvValues } from "../../components/service/values";
 import type { Subject } from "./known";
 
 /** Stands for what depends on the stack; such options are managed (managed.ts), and not compared. */

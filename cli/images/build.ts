@@ -1,8 +1,8 @@
 import { join } from "node:path";
-import { UserError } from "../../lib/error";
 import { buildImages } from "../../images";
 import { registry } from "../../images/definitions";
 import { buildProblems, refuseMachine } from "../../images/machine";
+import { UserError } from "../../lib/error";
 import { project } from "../../lib/paths";
 import { run } from "../../lib/run";
 import type { JsonOption, StackOption } from "../command";

@@ -1,6 +1,6 @@
-import { didYouMean } from "../../lib/nearest";
 import { digestOf } from "../../images/archive";
 import { registry } from "../../images/definitions";
+import { didYouMean } from "../../lib/nearest";
 import { UsageError } from "../command";
 import { printJson, withProgress } from "../output";
 import { buildNamed } from "./build";

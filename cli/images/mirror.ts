@@ -1,5 +1,5 @@
-import { UserError } from "../../lib/error";
 import { copyImage, installSkopeo, type Manifest, manifestOf } from "../../images/skopeo";
+import { UserError } from "../../lib/error";
 import { printJson, withLogOnStderr } from "../output";
 import { chooseStack } from "../stack";
 import { copiesTable, type Copy, registryOf, type RegistryOptions } from "./registry";

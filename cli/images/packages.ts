@@ -1,8 +1,8 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { UserError } from "../../lib/error";
 import { layerOf } from "../../images/archive";
+import { UserError } from "../../lib/error";
 import { attempt, run } from "../../lib/run";
 import { textOf } from "../../lib/text";
 

@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../../lib/error";
 import { registry } from "../../images/definitions";
 import { installSkopeo } from "../../images/skopeo";
+import { UserError } from "../../lib/error";
 import { project } from "../../lib/paths";
 import digestsFile from "../../releases/digests.json";
 import { imagesOf } from "../../settings/images";

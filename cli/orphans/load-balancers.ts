@@ -1,7 +1,7 @@
-import { messageOf } from "../../lib/error";
-import { environmentName } from "../../components/service/configuration";
 import { withOvnAddresses } from "../../components/openstack/ovn/ovn-client";
+import { environmentName } from "../../components/service/configuration";
 import { python } from "../../components/service/program";
+import { messageOf } from "../../lib/error";
 import { withProgress } from "../output";
 import { exec, listPods, podsOf, readScript, runningPod } from "./pods";
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../../lib/error";
 import { python } from "../../components/service/program";
+import { UserError } from "../../lib/error";
 import { run } from "../../lib/run";
 
 export interface Pod {

@@ -1,7 +1,7 @@
 import { parse } from "yaml";
 import { describe, type KubeObject, podSpec } from "../../components/chart/object";
-import { UserError } from "../../lib/error";
 import { checkChange } from "../../components/infrastructure/changes";
+import { UserError } from "../../lib/error";
 import { isIni, parseIni } from "../../releases/catalogue/ini";
 import { tablesOf } from "../../releases/tables";
 import { skippedRelease } from "../../releases/upgrades";

@@ -1,9 +1,9 @@
-import { messageOf, UserError } from "../../lib/error";
 import { placeholder, type Restore, restoreName } from "../../components/backup/restore";
-import { restartWorkloads } from "../restart";
+import { messageOf, UserError } from "../../lib/error";
 import { Interrupted } from "../command";
 import { type CronJob, findCronJob, kubectl, runJob } from "../jobs";
 import { listPods, refuseRunningRestore } from "../orphans/pods";
+import { restartWorkloads } from "../restart";
 import { interruptible } from "../update/interrupt";
 
 /* A restore without `pulumi up`, for a backup that has the work of all Jobs: it changes data, and nothing that the stack declares. */

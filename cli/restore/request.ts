@@ -1,6 +1,6 @@
 import { parse } from "yaml";
-import type { KubeObject } from "../../components/chart/object";
 import { jobsRestoreOf, type Restore, restoreName, restoreOf } from "../../components/backup/restore";
+import type { KubeObject } from "../../components/chart/object";
 import { serviceNames } from "../../settings/schema";
 import type { RestorePoint } from "../restore-points";
 import { restoreSetting, withSetting } from "../update/stack-file";

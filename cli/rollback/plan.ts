@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubeObject } from "../../components/chart/object";
-import { UserError } from "../../lib/error";
 import { migrationsOf, releaseOfJob, serviceOfJob } from "../../components/preflight/tables";
+import { UserError } from "../../lib/error";
 import { tablesOf } from "../../releases/tables";
 import type { RestorePoint } from "../restore-points";
 

@@ -6,6 +6,7 @@ import { releaseOf } from "../../settings/images";
 import { textOf } from "../backup";
 import { linesOf, minuteOf } from "../history";
 import { settingsOf } from "../images/stack";
+import { withRestore } from "../restore/request";
 import {
   findSchedule,
   isReadable,
@@ -15,7 +16,6 @@ import {
   restorePoints,
   schemaVersions,
 } from "../restore-points";
-import { withRestore } from "../restore/request";
 import { stackFolder } from "../stack";
 import { appliedUpdates, defaultSettings, editedSettings, isUnfinished } from "../update/history";
 import { withDraft } from "../update/stack-file";

@@ -1,4 +1,5 @@
 import { attempt } from "../../lib/run";
+import { services } from "../../settings/services";
 import type { Component } from "./components";
 
 /** A command in a container, and where its output has the version. */
@@ -7,13 +8,11 @@ interface Query {
   version: RegExp;
 }
 
-/** Names of packages that are not those of their services. */
-const packages: Record<string, string> = {
-  freezer: "freezer_api",
-  heat: "openstack_heat",
-  placement: "openstack_placement",
-  skyline: "skyline_apiserver",
-};
+/** The package with a service's code, as its .dist-info folder spells it. */
+function distributionOf(service: string): string {
+  const { packages = {} } = services.find(({ name }) => name === service)?.upstream ?? {};
+  return (Object.keys(packages)[0] ?? service).replaceAll("-", "_");
+}
 
 /** By the name of the image, whose tag may name a series only. That of an operator is its whole version. */
 const servers: Record<string, string[]> = {
@@ -32,7 +31,7 @@ const servers: Record<string, string[]> = {
 function queryOf({ name, release }: Component): Query | undefined {
   if (release === undefined) return servers[name] && { command: servers[name], version: /(\d+\.\d+\.\d+)/ };
   // Python would take a second in each pod.
-  const list = `ls -d /var/lib/openstack/lib/python3*/site-packages/${packages[name] ?? name}-*.dist-info`;
+  const list = `ls -d /var/lib/openstack/lib/python3*/site-packages/${distributionOf(name)}-*.dist-info`;
   return { command: ["sh", "-c", list], version: /-([0-9][^-/]*)\.dist-info$/m };
 }
 

@@ -1,5 +1,5 @@
-import { UserError } from "../../lib/error";
 import { namespacesOf } from "../../components/infrastructure/namespace";
+import { UserError } from "../../lib/error";
 import { run } from "../../lib/run";
 import type { Settings } from "../../settings/schema";
 

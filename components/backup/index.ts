@@ -3,11 +3,11 @@ import { HelmChart, type Patch } from "../chart";
 import type { Cache, Database } from "../infrastructure";
 import { ownChart } from "../infrastructure/charts";
 import { labelsOf } from "../infrastructure/labels";
+import { filledSecret } from "../service/filled-secret";
+import { withProgramFolders } from "../service/program-folders";
 import { jobsRestoreOf, type Restore, restoreOf } from "./restore";
 import { type BackupTarget, encryptionKeyOf } from "./target";
 import { backupValues } from "./values";
-import { filledSecret } from "../service/filled-secret";
-import { withProgramFolders } from "../service/program-folders";
 
 export interface BackupsArgs {
   namespace: string;

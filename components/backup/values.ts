@@ -1,4 +1,3 @@
-import type { BackupsArgs } from "./index";
 import { keysPod } from "../service/keys";
 import { isRecent, PROGRAMS, programs, programText, pythonCommand } from "../service/program";
 import {
@@ -9,6 +8,7 @@ import {
   type VolumeValues,
   type WorkloadValues,
 } from "../service/values";
+import type { BackupsArgs } from "./index";
 import { placeholder, type Restore, restoreName } from "./restore";
 import { encryptionKeyOf, hasLog, targetAccess, targetConfiguration } from "./target";
 

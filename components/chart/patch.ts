@@ -1,6 +1,6 @@
 import { messageOf, UserError } from "../../lib/error";
-import { applyJsonPatch, type JsonPatchOperation } from "./json-patch";
 import { isObject, type Json, type JsonObject } from "./json";
+import { applyJsonPatch, type JsonPatchOperation } from "./json-patch";
 import { mergeRules } from "./merge-keys";
 import { describe, type KubeObject } from "./object";
 import { jsonMerge, strategicMerge } from "./strategic-merge";

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import { HelmChart, type Patch } from "../chart";
 import { UserError } from "../../lib/error";
+import { HelmChart, type Patch } from "../chart";
 import { ownChart } from "./charts";
 
 /** What the servers need for TLS from node to node. Clients need nothing: a proxy on each node speaks it for them. */

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
+import { UserError } from "../../lib/error";
 import type { KubeObject } from "../chart";
 import { describe, groupOf } from "../chart/object";
-import { UserError } from "../../lib/error";
 import { bytesOf } from "./resources";
 
 /** A change that no server or volume can follow once it is there. */

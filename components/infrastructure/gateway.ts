@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
+import { UserError } from "../../lib/error";
 import { type KubeObject, type KubernetesResource, type Patch, registerObject } from "../chart";
 import { applyPatches } from "../chart/patch";
-import { UserError } from "../../lib/error";
 import { labelsOf } from "./labels";
 
 /** Where routes lead in: a listener for HTTPS of a Gateway that is there, or that we make. */

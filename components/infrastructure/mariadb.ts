@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { KubeObject, Patch } from "../chart";
 import { UserError } from "../../lib/error";
+import type { KubeObject, Patch } from "../chart";
 import type { DatabaseProxyArgs } from "./database-proxy";
 import { allowFrom, labelsOf } from "./labels";
 import { overZones } from "./placement";

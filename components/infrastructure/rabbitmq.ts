@@ -1,5 +1,5 @@
-import type { KubeObject, Patch } from "../chart";
 import { UserError } from "../../lib/error";
+import type { KubeObject, Patch } from "../chart";
 import { allowFrom, labelsOf } from "./labels";
 import { mebibytes, type Resources, type Storage, withDefaults } from "./resources";
 

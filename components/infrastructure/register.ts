@@ -1,7 +1,7 @@
 import type { CustomResourceOptions, Resource } from "@pulumi/pulumi";
+import { messageOf, UserError } from "../../lib/error";
 import { type KubeObject, type Patch, registerObject } from "../chart";
 import { applyPatches } from "../chart/patch";
-import { messageOf, UserError } from "../../lib/error";
 
 /** Registers the objects of one server, patched. The first is the server itself, and is returned. */
 export function registerPatched(

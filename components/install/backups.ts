@@ -1,23 +1,24 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { images } from "../../releases/images";
 import { tablesOf } from "../../releases/tables";
-import { backupImageOf, hasAmphorae, releaseOf } from "../../settings/images";
-import type { ServiceName } from "../../settings/schema";
-import type { CloudArgs } from "../cloud";
+import type { Spec } from "../../settings/footprints";
+import { backupImageOf, releaseOf } from "../../settings/images";
+import { services as definitions, installedServices } from "../../settings/services";
+import { Backups } from "../backup";
 import type { Cache, Database } from "../infrastructure";
-import { Backups } from "../openstack";
-import { amphoraSecret } from "../openstack/octavia/amphora";
 
-/** Secrets with keys that decrypt what a service's databases hold. */
-const keys: Partial<Record<ServiceName, string[]>> = {
-  keystone: ["keystone-fernet-keys", "keystone-credential-keys"],
-  barbican: ["barbican-kek"],
-  heat: ["heat-encryption"],
-};
+/** Secrets with the keys that decrypt what the services' databases hold. The order is part of the Jobs' names. */
+export function keysOf(spec: Spec): string[] {
+  const keys = (service: string) => definitions.find(({ name }) => name === service)?.backup?.keys ?? [];
+  return [
+    ...spec.settings.services.flatMap(keys),
+    ...installedServices(spec.settings).flatMap(({ backup }) => backup?.optionalKeys?.(spec) ?? []),
+  ];
+}
 
 /** Saves the databases of the services that the settings name; undefined where they name none. */
 export function createBackups(
-  { settings, footprint }: Required<CloudArgs>,
+  { settings, footprint }: Spec,
   around: { database: Database; cache: Cache; hasData: Promise<boolean> },
   opts: pulumi.ComponentResourceOptions,
 ): Backups | undefined {
@@ -35,10 +36,7 @@ export function createBackups(
       target: backup.target ?? { type: "volume", size: footprint.backups ?? "50Gi" },
       images: { mariadb: images(settings.imageRegistry).mariadb, openstack },
       releases: Object.fromEntries(releases),
-      keys: [
-        ...services.flatMap((service) => keys[service] ?? []),
-        ...(hasAmphorae(settings) ? [amphoraSecret] : []),
-      ],
+      keys: keysOf({ settings, footprint }),
       ...{ storageClass: settings.storageClass || undefined, retain: settings.retainData },
     },
     opts,

@@ -1,13 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { images } from "../../releases/images";
-import { installsCertManager, installsGateway } from "../../settings/gateway";
+import type { Spec } from "../../settings/footprints";
+import { gatewayClass, installsCertManager, installsGateway } from "../../settings/gateway";
 import { controlPlanePlacement } from "../../settings/placement";
-import type { CloudArgs } from "../cloud";
-import { pullSecretFor } from "./image-pull-secret";
 import { CertManager, EnvoyGateway } from "../infrastructure";
-
-/** The class of the Gateways that the controller of this stack makes. */
-export const gatewayClass = "genestack";
+import { pullSecretFor } from "./image-pull-secret";
 
 /** What makes Gateways and gets certificates. */
 export interface Controllers {
@@ -17,7 +14,7 @@ export interface Controllers {
 
 /** Installs them, as far as the settings need them and do not say that the cluster has them. */
 export function createControllers(
-  { settings, footprint }: Required<CloudArgs>,
+  { settings, footprint }: Spec,
   priorityClassName: string,
   options: pulumi.ComponentResourceOptions,
 ): Controllers {

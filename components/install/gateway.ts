@@ -1,10 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import { hostsOf } from "../../settings/addresses";
-import type { CertificateSettings } from "../../settings/gateway";
+import { type CertificateSettings, gatewayClass } from "../../settings/gateway";
 import { controlPlanePlacement } from "../../settings/placement";
 import type { Settings } from "../../settings/schema";
-import { type Controllers, gatewayClass } from "./controllers";
-import { pullSecretFor } from "./image-pull-secret";
 import {
   type CertificateSource,
   clientPolicy,
@@ -13,6 +11,9 @@ import {
   type GatewayReference,
   Issuer,
 } from "../infrastructure";
+import type { GatewayCa } from "../service/gateway-ca";
+import type { Controllers } from "./controllers";
+import { pullSecretFor } from "./image-pull-secret";
 
 /** What leads to the services by name. */
 export interface WayIn {
@@ -79,4 +80,17 @@ function issuerName(
 ): string {
   if ("authority" in certificate) return certificate.authority.secret ?? "authority";
   return new URL(certificate.acme.server).host.replace(":", "-");
+}
+
+/** The Secret that cert-manager fills for the Gateway, see infrastructure/gateway.ts. */
+const issuedSecret = "gateway-certificate";
+
+/** Undefined with a public ACME CA, with a Gateway that the stack does not manage, and without TLS. */
+export function gatewayCaOf({ gateway }: Pick<Settings, "gateway">): GatewayCa | undefined {
+  if (!gateway || !("certificate" in gateway)) return undefined;
+  const { certificate } = gateway;
+  if ("authority" in certificate) return { secret: issuedSecret };
+  // cert-manager writes no ca.crt for ACME issuers.
+  if ("acme" in certificate) return certificate.acme.ca ? { pem: certificate.acme.ca } : undefined;
+  return { secret: "secret" in certificate ? certificate.secret : issuedSecret, optional: true };
 }

@@ -1,11 +1,12 @@
 import * as pulumi from "@pulumi/pulumi";
 import { images } from "../../releases/images";
-import type { CloudArgs } from "../cloud";
+import type { Spec } from "../../settings/footprints";
 import type { Database, InternalAuthority, Queue } from "../infrastructure";
 import { monitoringNamespace as namespace } from "../infrastructure/namespace";
-import type { Services } from "./services";
 import { Monitoring } from "../monitoring/monitoring";
 import { PrometheusOperator } from "../monitoring/operator";
+import { after, createNamespace, type Foundation } from "./namespaces";
+import type { Services } from "./services";
 
 interface Watched {
   database: Database;
@@ -16,10 +17,12 @@ interface Watched {
 
 /** Monitoring as the settings describe it, with its operator unless the cluster has one. */
 export function createMonitoring(
-  { settings, footprint }: Required<CloudArgs>,
+  { settings, footprint }: Spec,
   { services, ...watched }: Watched,
-  opts: pulumi.ComponentResourceOptions,
+  mariadbOperator: pulumi.Resource,
+  foundation: Foundation,
 ): Monitoring {
+  const opts = after(foundation, createNamespace(namespace, settings, foundation.parent), mariadbOperator);
   const image = images(settings.imageRegistry);
   const { operator, retention, storage, exporters, patches } = settings.monitoring;
   const operatorImages = {

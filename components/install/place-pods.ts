@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type * as pulumi from "@pulumi/pulumi";
 import { controlPlanePlacement, type Role, roles, tolerationsOf } from "../../settings/placement";
 import type { Settings } from "../../settings/schema";
+import { services } from "../../settings/services";
 import type { JsonObject, KubeObject } from "../chart";
 import { changed, pathOfPods } from "../chart/pod-fields";
 import { isObjectType } from "../production-rules";
@@ -9,13 +10,10 @@ import { isObjectType } from "../production-rules";
 type Nodes = Pick<Settings, "nodes">;
 
 /** Roles of the nodes that a service's agents run on. Other DaemonSets are node-local proxies, needed on all of them. */
-const agentRoles: Record<string, Role[]> = {
-  nova: ["compute"],
-  ceilometer: ["compute"],
-  masakari: ["compute"],
-  neutron: ["network", "compute"],
-  ovn: ["network", "compute"],
-};
+const agentRoles: Record<string, Role[]> = Object.assign(
+  {},
+  ...services.map((service) => service.agentRoles),
+);
 
 /**
  * Applies `genestack:nodes` to every pod of the cloud, whichever chart or operator it comes from. Selectors of node

@@ -1,6 +1,6 @@
 import type { KubeObject } from "../chart";
-import { mebibytes } from "../infrastructure/resources";
 import { podNames } from "../chart/stateful-set";
+import { mebibytes } from "../infrastructure/resources";
 import type { MonitoringArgs } from "./monitoring";
 import { customResource, podsOf } from "./objects";
 

@@ -1,6 +1,6 @@
+import type { Spec } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
 import type { KubeObject } from "../chart";
-import type { CloudArgs } from "../cloud";
 import { bytesOf } from "../infrastructure/resources";
 import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
@@ -24,7 +24,7 @@ interface Obstacle {
 /** MariaDB and RabbitMQ need a node per replica, and the scheduler must accept these nodes. */
 export function checkControlPlane(
   { nodes, volumes = [] }: Pick<Cluster, "nodes" | "volumes">,
-  chosen: Required<CloudArgs>,
+  chosen: Spec,
 ): Finding[] {
   const { settings, footprint } = chosen;
   const needed = Math.max(
@@ -53,7 +53,7 @@ const tooFewNodes = (count: number, needed: number): Finding => ({
   blocks: "a first update",
 });
 
-function obstacleOf(node: KubeObject, { settings, footprint }: Required<CloudArgs>): Obstacle | undefined {
+function obstacleOf(node: KubeObject, { settings, footprint }: Spec): Obstacle | undefined {
   const { labels = {}, tolerations } = settings.nodes.controlPlane;
   if (!hasLabels(node, labels))
     return {

@@ -1,8 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { hostsOf } from "../../settings/addresses";
-import { installsCertManager } from "../../settings/gateway";
+import { gatewayClass, installsCertManager } from "../../settings/gateway";
 import type { Settings } from "../../settings/schema";
-import { gatewayClass } from "../install/controllers";
 import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
 

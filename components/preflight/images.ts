@@ -1,17 +1,19 @@
 import {
-  type Contents,
   type ImageName,
   ownLibvirt,
   ownOpenstack,
   publishedBuild,
   publishedLibvirt,
-  tableReleases,
 } from "../../releases/image-table";
 import { isPublished } from "../../releases/images";
-import { computeOf } from "../../settings/footprints";
-import { type ImageNeed, imageNeeds } from "../../settings/image-needs";
-import { imageOf, imagesOf, libvirtImageOf, monitorsImageOf, releaseOf } from "../../settings/images";
+import { type Contents, tableReleases } from "../../releases/publishers";
+import { specOf } from "../../settings/footprints";
+import { imageNeeds } from "../../settings/image-needs";
+import { imageOf, imagesOf, releaseOf } from "../../settings/images";
 import type { ServiceName, Settings } from "../../settings/schema";
+import { monitorsImageOf } from "../openstack/masakari/definition";
+import { computeOf, libvirtImageOf } from "../openstack/nova/settings";
+import type { ImageNeed } from "../service/needs";
 import type { Finding } from "./finding";
 import { type Answer, askRegistry, type Login } from "./registry";
 
@@ -62,7 +64,7 @@ function defaultImages(settings: Settings): DefaultImage[] {
       reference: imageOf(settings, service),
       key: `genestack:${service}.image`,
     }));
-  const monitors = monitorsImageOf(settings);
+  const monitors = monitorsImageOf(specOf(settings));
   if (monitors !== undefined && settings.masakari.monitorsImage === undefined)
     images.push({
       name: "masakari-monitors",
@@ -119,7 +121,7 @@ function unlisted({ name, service, release, reference, key }: DefaultImage): Fin
 function contentsOf(settings: Settings, image: ImageNeed["image"]): Contents | undefined {
   const isOwn = settings.imageRegistry !== "";
   if (image === "libvirt") {
-    const compute = computeOf(settings);
+    const compute = computeOf(specOf(settings));
     if (compute.driver === "libvirt" && compute.image !== undefined) return undefined;
     return isOwn ? ownLibvirt : publishedLibvirt;
   }

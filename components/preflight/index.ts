@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
-import { DEFAULT_KUBE_VERSION } from "../chart";
-import type { CloudArgs } from "../cloud";
-import { kubectlWith, NoCluster } from "../cluster/kubectl";
 import { UserError } from "../../lib/error";
+import type { Spec } from "../../settings/footprints";
+import { DEFAULT_KUBE_VERSION } from "../chart";
+import { kubectlWith, NoCluster } from "../cluster/kubectl";
 import { checkBackups } from "./backups";
 import { type Cluster, readCluster } from "./cluster";
 import { checkDomain } from "./domain";
@@ -20,7 +20,7 @@ export { fixedVolumes } from "./storage";
 export type { Finding } from "./finding";
 
 /** All that the cluster lacks for a cloud with these settings. */
-export async function findingsOn(cluster: Cluster, chosen: Required<CloudArgs>): Promise<Finding[]> {
+export async function findingsOn(cluster: Cluster, chosen: Spec): Promise<Finding[]> {
   const { settings } = chosen;
   return [
     ...checkVersion(cluster.version),
@@ -76,7 +76,7 @@ export const textOf = (findings: Finding[]): string =>
  * @returns the cluster, if there is one
  */
 export async function preflight(
-  chosen: Required<CloudArgs>,
+  chosen: Spec,
   flags: string[] | undefined,
   isPrepared: boolean,
 ): Promise<Cluster | undefined> {
@@ -97,7 +97,7 @@ export async function preflight(
 }
 
 /** An update waits longer than a preview: a busy API server is no reason to skip its checks. */
-async function reachable({ settings }: Required<CloudArgs>, flags: string[]): Promise<Cluster | undefined> {
+async function reachable({ settings }: Spec, flags: string[]): Promise<Cluster | undefined> {
   const isPreview = pulumi.runtime.isDryRun();
   try {
     return await readCluster(settings, kubectlWith(flags, isPreview ? undefined : 30));

@@ -1,5 +1,5 @@
+import type { Spec } from "../../settings/footprints";
 import type { KubeObject } from "../chart";
-import type { CloudArgs } from "../cloud";
 import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
 
@@ -75,7 +75,7 @@ const balancesAcrossNodes = ({ spec }: KubeObject): boolean =>
 
 export function checkNetworkPlugin(
   { networkPlugin, nodes, claims }: Pick<Cluster, "networkPlugin" | "nodes" | "claims">,
-  { settings, footprint }: Required<CloudArgs>,
+  { settings, footprint }: Spec,
 ): Finding[] {
   const hasNeutron = settings.services.includes("neutron");
   const runsOvn = claims.some(({ metadata }) => metadata.name === "data-ovn-nb-0");

@@ -1,9 +1,10 @@
 import type { Footprint } from "../../settings/footprints";
-import { computeLabels, networkNodes } from "../../settings/node-labels";
+import type { Spec } from "../../settings/footprints";
 import { tolerationsOf } from "../../settings/placement";
 import type { ServiceName, Settings } from "../../settings/schema";
-import type { CloudArgs } from "../cloud";
 import { fileBackends } from "../openstack/cinder/backends";
+import { networkNodes } from "../openstack/neutron/settings";
+import { computeLabels } from "../openstack/nova/settings";
 import type { Cluster } from "./cluster";
 import { checkControlPlane } from "./control-plane";
 import type { Finding } from "./finding";
@@ -21,10 +22,7 @@ import {
 type Wanted = [service: ServiceName, labels: Labels, what: string];
 
 /** What nodes need: to be enough for servers that never share one, and the labels that services look for. */
-export function checkNodes(
-  cluster: Pick<Cluster, "nodes" | "volumes">,
-  chosen: Required<CloudArgs>,
-): Finding[] {
+export function checkNodes(cluster: Pick<Cluster, "nodes" | "volumes">, chosen: Spec): Finding[] {
   const { nodes } = cluster;
   const { settings, footprint } = chosen;
   const unlabelled = wantedLabels(settings, footprint).filter(
@@ -51,14 +49,14 @@ export function checkNodes(
 function taintedAgentNodes(
   nodes: Cluster["nodes"],
   role: "compute" | "network",
-  { settings, footprint }: Required<CloudArgs>,
+  { settings, footprint }: Spec,
 ): Finding[] {
   const isCompute = role === "compute";
   const service = isCompute ? "nova" : "neutron";
   if (!settings.services.includes(service)) return [];
   const labels = isCompute
-    ? computeLabels(settings, footprint)
-    : (networkNodes(settings, footprint).nodes ?? {});
+    ? computeLabels({ settings, footprint })
+    : (networkNodes({ settings, footprint }).nodes ?? {});
   const tolerations = tolerationsOf(settings, isCompute ? ["compute"] : ["network", "compute"]);
   const selected = nodes.filter((node) => hasLabels(node, labels));
   const tainted = selected.filter((node) => lastingTaints(node, tolerations).length > 0);
@@ -84,7 +82,7 @@ function withoutVolumes(nodes: Cluster["nodes"], settings: Settings, footprint: 
   const { driver } = nova.compute ?? footprint.compute;
   const [backend] = fileBackends(cinder.backends ?? footprint.volumes);
   if (driver === "fake" || !backend || !services.includes("nova") || !services.includes("cinder")) return [];
-  const labels = computeLabels(settings, footprint);
+  const labels = computeLabels({ settings, footprint });
   const hosts = nodes.filter((node) => hasLabels(node, labels));
   if (hosts.length < 2) return [];
   return [
@@ -100,9 +98,9 @@ function withoutVolumes(nodes: Cluster["nodes"], settings: Settings, footprint: 
 
 function wantedLabels(settings: Settings, footprint: Footprint): Wanted[] {
   const { neutron, nova } = settings;
-  const { nodes = {}, computeNodes } = networkNodes(settings, footprint);
+  const { nodes = {}, computeNodes } = networkNodes({ settings, footprint });
   const { gateways = footprint.network.gateways } = neutron;
-  const hosts = computeLabels(settings, footprint);
+  const hosts = computeLabels({ settings, footprint });
   const toProviders: Wanted[] = gateways
     ? [["neutron", { ...nodes, ...gateways }, "is a gateway to provider networks"]]
     : [];

@@ -1,11 +1,11 @@
+import type { Spec } from "../../settings/footprints";
 import type { KubeObject } from "../chart";
-import type { CloudArgs } from "../cloud";
 import type { FixedVolumes } from "../infrastructure/changes";
 import { usualStores } from "../openstack/glance/stores";
 import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
 
-type Chosen = Required<CloudArgs>;
+type Chosen = Spec;
 
 /** What volumes need: a StorageClass, one that can be shared for images on several nodes, and room to grow. */
 export function checkStorage(cluster: Pick<Cluster, "storageClasses" | "claims">, chosen: Chosen): Finding[] {

@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import { originOf } from "../../releases/catalogue/catalogue";
 import {
   checkConfiguration,
   checkRendered,
@@ -9,7 +10,6 @@ import {
   type Variable,
   warningsOf,
 } from "../../releases/catalogue/check";
-import { originOf } from "../../releases/catalogue/catalogue";
 import { checkPolicies } from "../../releases/catalogue/check-policies";
 import type { Policies } from "../../releases/catalogue/policies";
 import type { KubeObject } from "../chart";

@@ -1,5 +1,5 @@
 import type { Policies } from "../../releases/catalogue/policies";
-import type { ApiName } from "./api-ports";
+import type { ApiName } from "../../releases/services";
 import type { Configuration, Groups, OptionValue } from "./configuration";
 import { environment, PROGRAMS } from "./program";
 import type { EnvValues, PodValues, VolumeValues, WorkloadValues } from "./values";
@@ -59,6 +59,12 @@ export interface ServiceDescription<Options = Configuration> {
    * Default: every option makes every Job run again.
    */
   jobOptions?: Record<string, string[]>;
+  /**
+   * What each of its scripts connects to in a Job. List an API only if the Job is ordered after it (`afterwards`, `dependsOn`,
+   * `uses`): otherwise the Job would time out on a service that starts later. kubernetes_api.py retries the Kubernetes API
+   * itself, and no Job depends on RabbitMQ. Default: the database.
+   */
+  scriptTargets?: Record<string, Dependency[]>;
   cronJobs?: Record<string, Pod & { schedule: string }>;
   /** What it needs in Keystone beside its user and its entries in the catalogue. */
   identity?: Identity;
@@ -84,6 +90,9 @@ export interface ServiceDescription<Options = Configuration> {
   /** Further ports in its namespace that it connects to. */
   peers?: number[];
 }
+
+/** `own`: the API of the service that runs the script. */
+export type Dependency = "database" | "own" | ApiName;
 
 /**
  * A port or a range of ports at any address, a port in address ranges outside the cluster, or a port of the pods in a

@@ -1,4 +1,4 @@
-import { apiPorts } from "./api-ports";
+import { apiPorts } from "../../releases/services";
 import type { Egress, ServiceDescription, WebAccess } from "./description";
 import { limitsEgress } from "./limits";
 import type { Surroundings } from "./surroundings";

@@ -1,5 +1,5 @@
-import { pythonCommand } from "./program";
 import type { Pod } from "./description";
+import { pythonCommand } from "./program";
 
 /** Read and change one Secret, which Pulumi has made; nothing else. */
 export const keysRules = (secret: string) => [

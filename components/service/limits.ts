@@ -1,5 +1,5 @@
-import type { ServiceDescription } from "./description";
 import { environmentName, type Groups } from "./configuration";
+import type { ServiceDescription } from "./description";
 import type { EnvValues } from "./values";
 
 /*

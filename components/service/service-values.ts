@@ -1,6 +1,6 @@
-import { mebibytes } from "../infrastructure/resources";
 import { optionTypes } from "../../releases/catalogue/check";
 import { policyFile } from "../../releases/catalogue/policies";
+import { mebibytes } from "../infrastructure/resources";
 import { awaitConnections } from "./await-connections";
 import {
   type Configuration,
@@ -13,8 +13,8 @@ import { mainWorkload, type Pod, type ServiceDescription } from "./description";
 import { egressRules } from "./egress";
 import { trustingConfiguration, trustVariable, trustVolumes } from "./internal-tls";
 import { jobTargets } from "./job-targets";
-import { programText } from "./program";
 import { podValues, volumesOf, workloadValues } from "./pod-values";
+import { programText } from "./program";
 import { needsRegistration, REGISTRATION, registrationFile, registrationJob } from "./registration";
 import { internalUrl } from "./service-url";
 import { sharedConfiguration } from "./shared-config";
@@ -87,7 +87,8 @@ function withAwaitedTargets(description: ServiceDescription, around: Surrounding
   const ownUrl = description.workloads[workload]?.port
     ? internalUrl(description, around, { workload })
     : undefined;
-  return (job: PodValues): PodValues => awaitConnections(job, jobTargets(job, ownUrl, around), around.image);
+  return (job: PodValues): PodValues =>
+    awaitConnections(job, jobTargets(job, description, ownUrl, around), around.image);
 }
 
 /** Adds the authorities of the servers that pods speak TLS with, and `variables` about them. */

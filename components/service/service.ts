@@ -1,14 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
+import { UserError } from "../../lib/error";
 import type { Policies } from "../../releases/catalogue/policies";
 import type { Release } from "../../releases/versions";
 import { HelmChart, type KubeObject, type Patch, WORKLOADS } from "../chart";
-import { UserError } from "../../lib/error";
 import type { Cache, Database, InternalAuthority, Queue } from "../infrastructure";
 import { ownChart } from "../infrastructure/charts";
-import type { GatewayReference } from "../infrastructure/gateway";
 import { createCredentials, type Credentials } from "../infrastructure/credentials";
+import type { GatewayReference } from "../infrastructure/gateway";
 import { labelsOf } from "../infrastructure/labels";
-import type { Backups } from "../backup";
 import { checkGiven, objectsCheck } from "./check";
 import type { Configuration } from "./configuration";
 import { hasUser, mainWorkload, type ServiceDescription } from "./description";
@@ -53,7 +52,7 @@ export interface OpenStackServiceArgs<Options = Configuration> {
   /** Vouches for the services to each other, which speak TLS then. Default: they do not. Needs `proxyImage`. */
   internalTls?: InternalAuthority;
   /** Saves the databases before they change. Default: nobody does. */
-  backups?: Backups;
+  backups?: ServiceBackups;
   /** The identity service; only Keystone itself has none. */
   keystone?: IdentityService;
   /** What must be ready before its workloads start, beside its accounts and Keystone. */
@@ -86,6 +85,13 @@ export interface OpenStackServiceArgs<Options = Configuration> {
   storageClass?: string;
   /** Applied to the objects of charts/openstack-service. */
   patches?: Patch[];
+}
+
+/** What a service needs of `Backups`. */
+export interface ServiceBackups {
+  readonly ready: pulumi.Output<pulumi.Resource[]>;
+  restoreOf(service: string): string | undefined;
+  jobsRestoreOf(service: string, owner?: string): string | undefined;
 }
 
 /** What the other services need of Keystone. */

@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { messageOf } from "../../lib/error";
 import { cached, cachePath } from "../../lib/cache";
+import { messageOf } from "../../lib/error";
 import { run } from "../../lib/run";
 
 /** A gzipped tar archive of executables, as their makers publish it. */

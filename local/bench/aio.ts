@@ -1,11 +1,11 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
-import { down } from "../down";
-import { stateBackend } from "../environment";
 import { project, state } from "../../lib/paths";
 import { childrenOf } from "../../lib/process-id";
 import { attempt } from "../../lib/run";
 import { textOf } from "../../lib/text";
+import { down } from "../down";
+import { stateBackend } from "../environment";
 import { up } from "../up";
 import { diskOf, type Figures, memory, mib, stackResources, succeed, timer } from "./figures";
 

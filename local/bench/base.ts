@@ -1,12 +1,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
+import { buildImages } from "../../images";
+import { state } from "../../lib/paths";
 import { imagesOf } from "../../settings/images";
 import { overlayFile } from "../environment";
-import { buildImages } from "../../images";
 import { startCluster } from "../node";
 import { nodesOf } from "../node/node";
-import { state } from "../../lib/paths";
 import { stackSettings } from "../stack";
 import { test } from "../test";
 import { prepareTools, up } from "../up";

@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
-import { imagesOf } from "../../settings/images";
-import { cacheEntries } from "../../lib/cache";
-import { hasServers } from "../first-server";
-import { firstServer, firstToken } from "../first-use";
 import { buildImages } from "../../images";
-import { startCluster } from "../node";
+import { cacheEntries } from "../../lib/cache";
 import { cache, project, state } from "../../lib/paths";
 import { duration } from "../../lib/progress";
 import { run } from "../../lib/run";
+import { imagesOf } from "../../settings/images";
+import { hasServers } from "../first-server";
+import { firstServer, firstToken } from "../first-use";
+import { startCluster } from "../node";
 import { stackSettings } from "../stack";
 import { prepareTools, up } from "../up";
 import { diskOf, type Figures } from "./figures";

@@ -1,9 +1,9 @@
 import { cpus, loadavg, totalmem } from "node:os";
 import { UserError } from "../../lib/error";
 import { didYouMean } from "../../lib/nearest";
-import { withEmptyCluster } from "../empty-cluster";
 import { project } from "../../lib/paths";
 import { run } from "../../lib/run";
+import { withEmptyCluster } from "../empty-cluster";
 import { measureIdle } from "./aio";
 import { measureBackup } from "./backup";
 import { measureBase } from "./base";

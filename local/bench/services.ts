@@ -1,10 +1,10 @@
-import { imagesOf } from "../../settings/images";
-import { defaultServices, serviceNames } from "../../settings/schema";
 import { buildImages } from "../../images";
-import { startCluster } from "../node";
 import { project } from "../../lib/paths";
 import { duration } from "../../lib/progress";
 import { attempt } from "../../lib/run";
+import { imagesOf } from "../../settings/images";
+import { defaultServices, serviceNames } from "../../settings/schema";
+import { startCluster } from "../node";
 import { servicesOverlay } from "../services-overlay";
 import { stackSettings } from "../stack";
 import { prepareTools, up } from "../up";

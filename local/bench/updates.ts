@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { restartWorkloads } from "../../cli/restart";
 import type { KubeObject } from "../../components/chart/object";
 import { project, state } from "../../lib/paths";
 import { duration } from "../../lib/progress";
-import { restartWorkloads } from "../../cli/restart";
 import { run } from "../../lib/run";
 import { withBareProgram } from "./bare-program";
 import { type Figures, millisecondsOf, stackResources } from "./figures";

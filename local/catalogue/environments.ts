@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { cached, hashOf } from "../../lib/cache";
 import { installPackages, uvFile } from "../../images/uv";
+import { cached, hashOf } from "../../lib/cache";
 import { project, requirements } from "../../lib/paths";
 import { run } from "../../lib/run";
 

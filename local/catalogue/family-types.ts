@@ -1,11 +1,11 @@
-import type { CatalogueFile } from "../../releases/catalogue/model";
-import { type Naming, namings } from "../../releases/catalogue/namings";
+import type { CatalogueFile, Naming } from "../../releases/catalogue/model";
+import { ownNamings } from "../../releases/catalogue/namings";
 import { indent } from "./interface-lines";
 import { identifier, literals, optionLine, optionType, quoted } from "./option-types";
 import { type Options, optionsIn, sorted } from "./resolve";
 
 /** Groups whose names the user chooses. */
-interface NamedFamily extends Pick<Naming, "group" | "always"> {
+interface NamedFamily extends Pick<Naming, "prefix" | "always"> {
   name: string;
   options: Options;
   /** A group of the file that they take the options of as well. */
@@ -18,24 +18,24 @@ interface NamedFamily extends Pick<Naming, "group" | "always"> {
  */
 export function familiesOf(name: string, file: CatalogueFile, release: string): NamedFamily[] {
   const known = file.families ?? {};
-  const own = namings.filter(({ files }) => files?.includes(name));
-  const open = own.some(({ family, group }) => known[family] && !group);
+  const own = ownNamings(name);
+  const open = own.some(({ family, prefix }) => known[family] && !prefix);
   return own
-    .filter(({ family, group }) => known[family] || group || open)
-    .map(({ family, group, always, options = {} }) => ({
-      ...{ name: family, group, always, like: known[family]?.group },
+    .filter(({ family, prefix }) => known[family] || prefix || open)
+    .map(({ family, prefix, always, options = {} }) => ({
+      ...{ name: family, prefix, always, like: known[family]?.group },
       options: optionsIn(known[family]?.options ?? options, release),
     }));
 }
 
 /** What a file has for its families: members of its interface, an index for other groups, interfaces for the groups. */
 export function familyTypes(space: string, families: NamedFamily[], groups: Record<string, Options>) {
-  const bound = families.filter(({ group }) => group);
-  const free = families.filter(({ group }) => !group);
-  const members = families.flatMap(({ name, group, always = {} }) => {
-    const type = `${space}.${group ? familyName(name) : "chosen"}`;
+  const bound = families.filter(({ prefix }) => prefix);
+  const free = families.filter(({ prefix }) => !prefix);
+  const members = families.flatMap(({ name, prefix, always = {} }) => {
+    const type = `${space}.${prefix ? familyName(name) : "chosen"}`;
     return [
-      ...(group ? [`[group: \`${group("${string}")}\`]: ${type} | undefined;`] : []),
+      ...(prefix ? [`[group: \`${prefix}\${string}\`]: ${type} | undefined;`] : []),
       ...Object.keys(always).flatMap((one) => (groups[one] ? [] : [`${quoted(one)}?: ${type};`])),
     ];
   });

@@ -1,105 +1,14 @@
-import type { Component } from "../../releases/versions";
+import { services } from "../../settings/services";
 
 /**
  * Service -> configuration file -> namespaces of oslo.config (entry points of group oslo.config.opts) whose options the
  * file may hold, as the service's own configuration of oslo-config-generator lists them. Without those of libraries,
  * which follow from the packages that the service requires. Horizon and Skyline have settings of other kinds.
  */
-export const files: Partial<Record<Component, Record<string, string[]>>> = {
-  barbican: {
-    "barbican.conf": [
-      "barbican.common.config",
-      "barbican.plugin.crypto",
-      "barbican.plugin.crypto.p11",
-      "barbican.plugin.crypto.simple",
-      "barbican.plugin.dogtag",
-      "barbican.plugin.secret_store",
-      "barbican.plugin.secret_store.kmip",
-      "barbican.plugin.secret_store.vault",
-    ],
-  },
-  blazar: { "blazar.conf": ["blazar"] },
-  ceilometer: { "ceilometer.conf": ["ceilometer", "ceilometer-auth"] },
-  cinder: { "cinder.conf": ["cinder"] },
-  cloudkitty: { "cloudkitty.conf": ["cloudkitty.common.config"] },
-  designate: { "designate.conf": ["designate.conf"] },
-  freezer: {
-    "freezer-agent.conf": ["freezer-agent"],
-    "freezer-api.conf": ["freezer-api"],
-    "freezer-scheduler.conf": ["freezer-scheduler"],
-  },
-  glance: {
-    "glance-api.conf": ["glance.api", "glance.store", "glance.multi_store"],
-    "glance-cache.conf": ["glance.cache"],
-    "glance-manage.conf": ["glance.manage"],
-    "glance-scrubber.conf": ["glance.scrubber"],
-  },
-  gnocchi: { "gnocchi.conf": ["gnocchi"] },
-  heat: {
-    "heat.conf": [
-      "heat.api.aws.ec2token",
-      "heat.common.cache",
-      "heat.common.config",
-      "heat.common.context",
-      "heat.common.crypt",
-      "heat.common.wsgi",
-      "heat.engine.clients",
-      "heat.engine.clients.os.keystone.heat_keystoneclient",
-      "heat.engine.hot.functions",
-      "heat.engine.notification",
-      "heat.engine.resources",
-    ],
-  },
-  ironic: {
-    "inspector.conf": ["ironic_inspector"],
-    "ironic.conf": [
-      "ironic",
-      "ironic_lib.disk_partitioner",
-      "ironic_lib.disk_utils",
-      "ironic_lib.exception",
-      "ironic_lib.json_rpc",
-      "ironic_lib.mdns",
-      "ironic_lib.metrics",
-      "ironic_lib.metrics_statsd",
-      "ironic_lib.qemu_img",
-      "ironic_lib.utils",
-    ],
-  },
-  keystone: { "keystone.conf": ["keystone"] },
-  magnum: { "magnum.conf": ["magnum.conf"] },
-  masakari: {
-    "masakari.conf": ["masakari.conf", "customized_recovery_flow_opts"],
-    "masakarimonitors.conf": ["masakarimonitors.conf"],
-  },
-  neutron: {
-    "dhcp_agent.ini": ["neutron.base.agent", "neutron.az.agent", "neutron.dhcp.agent"],
-    "l3_agent.ini": ["neutron.base.agent", "neutron.az.agent", "neutron.l3.agent"],
-    "linuxbridge_agent.ini": ["neutron.ml2.linuxbridge.agent"],
-    "macvtap_agent.ini": ["neutron.ml2.macvtap.agent"],
-    "metadata_agent.ini": ["neutron.metadata.agent"],
-    "metering_agent.ini": ["neutron.metering.agent"],
-    "ml2_conf.ini": ["neutron.ml2", "neutron.ml2.ovn"],
-    "neutron.conf": [
-      "neutron",
-      "neutron.agent",
-      "neutron.db",
-      "neutron.experimental",
-      "neutron.extensions",
-      "designate.auth",
-      "ironic.auth",
-      "nova.auth",
-      "placement.auth",
-    ],
-    "neutron_ovn_metadata_agent.ini": ["neutron.ovn.metadata.agent"],
-    "openvswitch_agent.ini": ["neutron.ml2.ovs.agent"],
-    "ovn_agent.ini": ["neutron.ml2.ovn.agent"],
-    "sriov_agent.ini": ["neutron.ml2.sriov.agent"],
-  },
-  nova: { "nova.conf": ["nova.conf"] },
-  octavia: { "octavia.conf": ["octavia", "octavia.api.drivers.ovn"] },
-  placement: { "placement.conf": ["placement.conf"] },
-  zaqar: { "zaqar.conf": ["zaqar"] },
-};
+export const files: Record<string, Record<string, string[]>> = {};
+for (const { name, upstream } of [...services].sort((a, b) => (a.name < b.name ? -1 : 1)))
+  for (const [file, { namespaces }] of Object.entries(upstream.files ?? {}))
+    if (namespaces) (files[name] ??= {})[file] = namespaces;
 
 /** Namespaces of libraries: a file may hold their options where the service requires the library's package. */
 export const libraries = [

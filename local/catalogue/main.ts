@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { versions } from "../../releases/versions";
 import { project } from "../../lib/paths";
 import { step } from "../../lib/progress";
+import { versions } from "../../releases/versions";
 import { pythonOf } from "./environments";
 import { extract } from "./extract";
 import { format } from "./format";

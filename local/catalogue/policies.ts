@@ -1,7 +1,7 @@
 import { join } from "node:path";
+import { run } from "../../lib/run";
 import type { PolicyCatalogue, Rule } from "../../releases/catalogue/model";
 import { versions } from "../../releases/versions";
-import { run } from "../../lib/run";
 import { variants } from "./merge";
 
 /** A service's rules as policies.py lists them. */

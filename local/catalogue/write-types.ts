@@ -1,9 +1,9 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { project } from "../../lib/paths";
 import type { Groups, LibraryCatalogue, ServiceCatalogue } from "../../releases/catalogue/model";
 import { optionsOfLibraries } from "../../releases/catalogue/unlisted-options";
 import { type Component, versions } from "../../releases/versions";
-import { project } from "../../lib/paths";
 import { indexTypes, librariesOf, libraryTypes, serviceTypes } from "./types";
 
 const read = (name: string) =>

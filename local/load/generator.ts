@@ -1,7 +1,7 @@
+import { buildGo } from "../../images/tools/go";
+import { attempt } from "../../lib/run";
 import { trustVariables } from "../authorities";
 import { type ProcessorTime, processorTime } from "../node/processor-time";
-import { attempt } from "../../lib/run";
-import { buildGo } from "../../images/tools/go";
 import type { LoadedCloud } from "./cloud";
 import type { LoadOptions } from "./options";
 

@@ -1,9 +1,9 @@
 import { UserError } from "../../lib/error";
+import { step } from "../../lib/progress";
 import { environment } from "../environment";
 import { exclusively } from "../exclusive";
 import { clusterRuns } from "../node";
 import { localNames } from "../node/names";
-import { step } from "../../lib/progress";
 import { stackOutputs } from "../stack";
 import { chooseServices, localCloud } from "./cloud";
 import { generateLoad } from "./generator";

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, rmdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { messageOf } from "../../lib/error";
+import { textOf } from "../../lib/text";
 import type { Node } from "./node";
 import { kill, sleep } from "./process";
-import { textOf } from "../../lib/text";
 
 const root = "/sys/fs/cgroup";
 

@@ -1,9 +1,9 @@
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { UserError } from "../../lib/error";
-import { kubeconfig } from "../kubeconfig";
 import { bin } from "../../lib/paths";
 import { attempt } from "../../lib/run";
+import { kubeconfig } from "../kubeconfig";
 import { hasEnded, isReady, isSince, type Pod, pods } from "./pods";
 import { sleep } from "./process";
 

@@ -1,10 +1,10 @@
 import { resolve } from "node:path";
 import { UserError } from "../../lib/error";
-import { exclusively } from "../exclusive";
-import { kubeconfig } from "../kubeconfig";
 import { bin } from "../../lib/paths";
 import { step } from "../../lib/progress";
 import { attempt, run } from "../../lib/run";
+import { exclusively } from "../exclusive";
+import { kubeconfig } from "../kubeconfig";
 import { emptyDisk, fillDisk } from "./disk";
 import { evictPods } from "./drain";
 import { connect, cutPower, disconnect, onNode } from "./namespaces";

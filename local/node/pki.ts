@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { kubeconfig } from "../kubeconfig";
 import { run } from "../../lib/run";
+import { kubeconfig } from "../kubeconfig";
 import { apiServer, clusterFolder, network, type Node } from "./node";
 
 /** Folder of the cluster's certificates and keys, which live as long as its data. */

@@ -1,8 +1,8 @@
 import { join } from "node:path";
-import { kubeconfig } from "../kubeconfig";
 import { bin } from "../../lib/paths";
 import { step } from "../../lib/progress";
 import { run } from "../../lib/run";
+import { kubeconfig } from "../kubeconfig";
 import { sleep } from "./process";
 
 /** What matters here of a pod: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/ */

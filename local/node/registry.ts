@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { registry } from "../../images/definitions";
 import type { ImageArchive } from "../../images";
 import { digestOf } from "../../images/archive";
+import { registry } from "../../images/definitions";
 import { copyImage } from "../../images/skopeo";
 import { inPairs } from "../../lib/pairs";
 import { run } from "../../lib/run";

@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { kubeconfig } from "../kubeconfig";
 import { bin } from "../../lib/paths";
 import { run } from "../../lib/run";
+import { kubeconfig } from "../kubeconfig";
 import { clusterOptions } from "./cluster-options";
 import { corefile, proxyConfig, put } from "./configuration";
 import { policyRbac } from "./network-policy";

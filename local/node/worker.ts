@@ -2,10 +2,10 @@ import { mkdirSync } from "node:fs";
 import { totalmem } from "node:os";
 import { join } from "node:path";
 import { registry } from "../../images/definitions";
-import { kubeconfig } from "../kubeconfig";
 import { bin } from "../../lib/paths";
 import { attempt } from "../../lib/run";
 import { textOf } from "../../lib/text";
+import { kubeconfig } from "../kubeconfig";
 import { clusterOptions } from "./cluster-options";
 import { cniConfig, containerdConfig, kubeletConfig, proxyConfig, put } from "./configuration";
 import { answersKubelets } from "./cri";
@@ -15,8 +15,8 @@ import { startNetworkPolicy } from "./network-policy";
 import { type Node, processName } from "./node";
 import { pki } from "./pki";
 import { isSince } from "./pods";
-import { registryHosts } from "./registry";
 import { pidOf, ready, startProcess, stopProcess } from "./process";
+import { registryHosts } from "./registry";
 
 /** Starts what is missing of a node, and waits until it takes pods. */
 export async function startWorker(node: Node, nodes: Node[]): Promise<void> {

@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { download } from "../../images/tools/download";
+import { builtPath, buildGo, type GoProgram } from "../../images/tools/go";
 import { bin, project, state } from "../../lib/paths";
 import { attempt } from "../../lib/run";
 import { link } from "../tools";
-import { download } from "../../images/tools/download";
-import { builtPath, buildGo, type GoProgram } from "../../images/tools/go";
 import { pulumiRelease } from "../tools/releases";
 import { completeStates } from "./earlier-states";
 import { kubernetesProvider } from "./kubernetes-provider";

@@ -1,7 +1,7 @@
 import { exitCodes } from "../../cli/command";
 import type { CliCommand } from "../../cli/commands/base";
-import { createCheckoutProgram } from "../commands";
 import { markdownTable } from "../../lib/table";
+import { createCheckoutProgram } from "../commands";
 
 const introduction = `# Command reference
 

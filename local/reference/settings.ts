@@ -2,12 +2,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { z } from "zod";
-import { schema, serviceNames } from "../../settings/schema";
 import { project } from "../../lib/paths";
+import { schema, serviceNames } from "../../settings/schema";
 
 export type JsonSchema = z.core.JSONSchema.JSONSchema;
 
-/** An entry of settings/descriptions.yaml. */
+/** An entry of settings/descriptions.yaml, or of a service's settings.yaml. */
 export interface Description {
   description: string;
   example?: unknown;
@@ -33,12 +33,18 @@ export interface Setting {
   isRequired: boolean;
   /** The variant that it belongs to, such as `rbd`. */
   variant?: string;
-  /** Its key in settings/descriptions.yaml. Undefined if it has none. */
+  /** Its key in `descriptions`. Undefined if it has none. */
   key?: string;
 }
 
-export const descriptions: Record<string, Description> = parse(
-  readFileSync(join(project, "settings", "descriptions.yaml"), "utf8"),
+const descriptionFiles = [
+  "settings/descriptions.yaml",
+  ...serviceNames.map((name) => `components/openstack/${name}/settings.yaml`),
+];
+
+export const descriptions: Record<string, Description> = Object.assign(
+  {},
+  ...descriptionFiles.map((file) => parse(readFileSync(join(project, file), "utf8"))),
 );
 
 /** The schema of the settings as users write them, and every setting in it, parents first. */

@@ -1,3 +1,4 @@
+import { services as definitions } from "../../settings/services";
 import { join } from "node:path";
 import type { Cloud } from "./cloud";
 import { type Facts, volumeType } from "./facts";
@@ -70,25 +71,18 @@ function identity({ credentials: { auth, region_name, cacert } }: Pick<Cloud, "c
 
 function services(cloud: Pick<Cloud, "endpoints">): Record<string, boolean> {
   const has = (type: string) => type in cloud.endpoints;
+  const plugins = definitions.flatMap(({ endpoints: { api }, upstream: { tempest } }) =>
+    tempest?.available ? [[tempest.available, [api!.type!, ...(api!.aliases ?? [])].some(has)]] : [],
+  );
   return {
     glance: has("image"),
     nova: has("compute"),
     neutron: has("network"),
-    cinder: has(volumeType(cloud)),
-    barbican: has("key-manager"),
-    heat: has("orchestration"),
     swift: has("object-store"),
     horizon: false,
-    designate: has("dns"),
-    load_balancer: has("load-balancer"),
-    magnum: has("container-infra"),
-    ironic: has("baremetal"),
-    gnocchi: has("metric"),
     // Alarms are Aodh's, which is none of the services here.
     aodh: false,
-    zaqar: has("messaging"),
-    blazar: has("reservation"),
-    freezer: has("backup"),
+    ...Object.fromEntries(plugins),
   };
 }
 

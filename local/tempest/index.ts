@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { step } from "../../lib/progress";
 import { trustVariables } from "../authorities";
 import { exclusively } from "../exclusive";
-import { step } from "../../lib/progress";
 import { type Cloud, connect } from "./cloud";
 import { tempestConf } from "./configuration";
 import { readExcludes } from "./excludes";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { cached, hashOf } from "../../lib/cache";
 import { installPackages, uvFile } from "../../images/uv";
+import { cached, hashOf } from "../../lib/cache";
 import { requirements } from "../../lib/paths";
 
 /** Folder with the `tempest` and `python` commands: Tempest and the plugins of images/requirements/tempest.in. */

@@ -1,5 +1,6 @@
 import { UserError } from "../../lib/error";
 import { didYouMean } from "../../lib/nearest";
+import { services } from "../../settings/services";
 
 /** Tests that are run and judged together. */
 export interface TestSet {
@@ -19,26 +20,12 @@ export interface TestSet {
   networks?: false;
 }
 
-const apiSet = (name: string, pattern: RegExp): TestSet => ({
-  name,
-  pattern,
-  judged: "api",
-  networks: false,
-});
-
 /** Of services that not every cloud has, under their types in the catalogue. */
-export const furtherSets: TestSet[] = [
-  apiSet("dns", /^designate_tempest_plugin\.tests\.api\./),
-  apiSet("load-balancer", /^octavia_tempest_plugin\.tests\.api\./),
-  apiSet("container-infra", /^magnum_tempest_plugin\.tests\.api\.v1\.test_/),
-  apiSet("baremetal", /^ironic_tempest_plugin\.tests\.api\.admin\./),
-  apiSet("metric", /^telemetry_tempest_plugin\.scenario\.test_gnocchi\./),
-  apiSet("rating", /^cloudkitty_tempest_plugin\.tests\.api\./),
-  apiSet("messaging", /^zaqar_tempest_plugin\.tests\.v2\./),
-  apiSet("backup", /^freezer_tempest_plugin\.tests\.freezer_api\./),
-  // Its tests of the API know DevStack's addresses only. Each of these reserves a whole host, which must have no server.
-  { name: "reservation", pattern: /^blazar_tempest_plugin\.tests\.scenario\./, judged: "api", serial: true },
-];
+export const furtherSets: TestSet[] = services.flatMap(({ endpoints, upstream: { tempest } }) => {
+  if (!tempest?.tests) return [];
+  const manner = tempest.scenarios ? { serial: true } : { networks: false as const };
+  return { name: endpoints.api!.type!, pattern: tempest.tests, judged: "api", ...manner };
+});
 
 /**
  * The smoke tests of Tempest and of the plugins of the default services, and for each service the API tests of Tempest and of the service's

@@ -1,9 +1,9 @@
 import { join } from "node:path";
+import { project } from "../../lib/paths";
+import { run } from "../../lib/run";
 import { serviceNames } from "../../settings/schema";
 import { withEmptyCluster } from "../empty-cluster";
 import { leastNodes, nodeCount } from "../node/node";
-import { project } from "../../lib/paths";
-import { run } from "../../lib/run";
 import { servicesOverlay } from "../services-overlay";
 import { prepareTools, up } from "../up";
 import type { Need } from "./levels";

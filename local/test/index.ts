@@ -1,8 +1,8 @@
 import { messageOf } from "../../lib/error";
+import { duration } from "../../lib/progress";
 import { destroy, down } from "../down";
 import { lint } from "../lint";
 import { clusterRuns } from "../node";
-import { duration } from "../../lib/progress";
 import { execute } from "./execute";
 import { allFiles, type TestFile } from "./files";
 import { fixtures } from "./fixtures";

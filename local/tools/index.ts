@@ -1,10 +1,10 @@
 import { existsSync, lstatSync, mkdirSync, readlinkSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import type { Node } from "../node/node";
-import { bin } from "../../lib/paths";
 import { buildGo, builtPath, type GoProgram } from "../../images/tools/go";
 import { buildHelm } from "../../images/tools/helm";
 import { obtain } from "../../images/tools/obtain";
+import { bin } from "../../lib/paths";
+import type { Node } from "../node/node";
 import { etcdRelease, kubernetesRelease } from "./releases";
 
 const version = "k8s.io/component-base/version";

@@ -7,7 +7,8 @@ import {
   originOf,
 } from "./catalogue";
 import type { Option } from "./model";
-import { type Naming, namings } from "./namings";
+import type { Naming } from "./model";
+import { allNamings } from "./namings";
 import { parseValue } from "./parse";
 import type { Section } from "./section";
 import { valueOf } from "./section";
@@ -55,7 +56,9 @@ function addFamily(
   for (const { name, group, driver } of membersOf(file, naming, sections)) {
     const known = groups.get(groupKey(group)) ?? { name: group, options: new Map(), others: new Map() };
     const chosen = naming.driver ? valueOf(sections, group, naming.driver) : driver;
-    addOptions(known, family, chosen, (old) => renamed(old, naming.formerGroup?.(name) ?? group));
+    addOptions(known, family, chosen, (old) =>
+      renamed(old, naming.formerPrefix ? naming.formerPrefix + name : group),
+    );
     groups.set(groupKey(group), known);
   }
 }
@@ -70,7 +73,7 @@ function addOrigins(groups: Map<string, ActualGroup>, sections: Section[]): void
 
 /** The lists that name groups of a file, for messages. */
 export function namingsOf(file: string): Naming[] {
-  return namings.filter(({ files }) => files === undefined || files.includes(originOf(file)));
+  return allNamings(originOf(file));
 }
 
 /** All options of what a list names. */
@@ -92,12 +95,12 @@ function familyOf(file: FileOptions, { family, options = {} }: Naming): FamilyOp
 /** The groups of a family; `driver` is what the list says of one. */
 function membersOf(
   file: FileOptions,
-  { list, group = (name) => name, always = {} }: Naming,
+  { list, prefix = "", always = {} }: Naming,
   sections: Section[],
 ): { name: string; group: string; driver?: string }[] {
   return [
-    ...Object.entries(always).map(([name, driver]) => ({ name, group: name, driver })),
-    ...namesIn(file, list, sections).map(([name, driver]) => ({ name, group: group(name), driver })),
+    ...Object.entries(always).map(([name, driver]) => ({ name, group: name, driver: driver ?? undefined })),
+    ...namesIn(file, list, sections).map(([name, driver]) => ({ name, group: prefix + name, driver })),
   ];
 }
 

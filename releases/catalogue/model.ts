@@ -109,3 +109,42 @@ export type PolicyCatalogue = Record<
   string,
   { releases: string[]; rules: Record<string, RuleVariant | RuleVariant[]> }
 >;
+
+/** What is known about a configuration file besides the options that the service's packages list. */
+export interface FileFacts {
+  /** Its namespaces for oslo-config-generator, without those of libraries. */
+  namespaces?: string[];
+  /** Options that the service registers without listing them. Each part names the file that registers it. */
+  unlisted?: Groups;
+  namings?: Naming[];
+  /** The file that all programs read which read this one: all of it may stand here. */
+  base?: string;
+  /** Other files that programs read together with this one -> which of their groups may stand here; all: `*`. */
+  together?: Record<string, string[]>;
+  /** Groups that the service lists since a release, and has read before. */
+  listedSince?: Record<string, string>;
+  /** Groups with the options of [privsep] for a part of the service that may do more: `cfg_section` in the code. */
+  privsep?: string[];
+  /** Options that take values of other types than their default, which is all that the catalogue has of their type. */
+  anyValue?: string[];
+}
+
+/** How a service finds the groups whose names the user chooses, as its code does. */
+export interface Naming {
+  /** Of the catalogue's `families`. */
+  family: string;
+  /** Group and option that list the names. */
+  list: [group: string, option: string];
+  /** What precedes the listed name in the group's name. */
+  prefix?: string;
+  /** A deprecated prefix. */
+  formerPrefix?: string;
+  /** Option of such a group that says what drives it, where the list does not. */
+  driver?: string;
+  /** Groups that are there without being listed, and what drives them. */
+  always?: Record<string, string | null>;
+  /** What such groups hold beside what the catalogue says: the services document none of these. */
+  options?: Groups[string];
+  /** A group that the service documents as one of these, and reads only where the list names it. */
+  example?: string;
+}

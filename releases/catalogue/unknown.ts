@@ -1,7 +1,8 @@
 import { didYouMean, nearest } from "../../lib/nearest";
 import { type FileOptions, groupKey, optionKey, originOf, type ServiceOptions, settingOf } from "./catalogue";
 import type { FileCheck } from "./check-file";
-import { actualGroups, familyOptions, namesIn, namingsOf } from "./families";
+import { actualGroups, familyOptions, namesIn } from "./families";
+import { ownNamings } from "./namings";
 import { isPolicyFile } from "./policies";
 import type { Section } from "./section";
 import { withUnlisted } from "./unlisted";
@@ -39,9 +40,8 @@ export function explainGroup(check: FileCheck, section: Section): string {
 
 /** The list that would have to name the group, where its options show what it is meant to be. */
 function listThatLacks({ file, all }: FileCheck, { options }: Section): string {
-  const naming = namingsOf(file.file).find((one) => {
-    // Sources of configuration are rare, and have options that many groups have.
-    if (one.files === undefined) return false;
+  // Sources of configuration are rare, and have options that many groups have.
+  const naming = ownNamings(originOf(file.file)).find((one) => {
     const known = familyOptions(file, one);
     return options.size > 0 && [...options.keys()].every((option) => known.has(option));
   });

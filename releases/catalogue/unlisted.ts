@@ -1,3 +1,4 @@
+import { optionFiles as files } from "../services";
 import {
   type FileOptions,
   type Group,
@@ -8,83 +9,7 @@ import {
 } from "./catalogue";
 import { pluginOptions } from "./keystoneauth";
 import type { Groups, Option } from "./model";
-import { optionsOfFiles, optionsOfLibraries } from "./unlisted-options";
-
-/** What a service reads from a file although its packages do not list it there. */
-interface Unlisted {
-  /** The file that all programs read which read this one: all of it may stand here. */
-  base?: string;
-  /** Other files that programs read together with this one -> which of their groups may stand here; all: `*`. */
-  together?: Record<string, string[]>;
-  /** Groups that the service lists since a release, and has read before. */
-  listedSince?: Record<string, string>;
-  /** Groups with the options of [privsep] for a part of the service that may do more: `cfg_section` in the code. */
-  privsep?: string[];
-  /** Options that take values of other types than their default, which is all that the catalogue has of their type. */
-  anyValue?: string[];
-}
-
-/** Each agent of Neutron reads neutron.conf and its own file as one. */
-const agent: Unlisted = { base: "neutron.conf" };
-
-const files: Record<string, Unlisted> = {
-  // cinder/privsep/__init__.py and that of os_brick
-  "cinder.conf": { privsep: ["cinder_sys_admin", "privsep_osbrick"] },
-  // glance/cmd: cache_prefetcher.py, scrubber.py
-  "glance-cache.conf": { together: { "glance-api.conf": ["glance_store", "os_brick"] } },
-  "glance-scrubber.conf": { together: { "glance-api.conf": ["glance_store", "os_brick"] } },
-  // openstack_auth/utils.py, django/http/response.py, django/middleware/security.py
-  "local_settings.py": {
-    anyValue: [
-      "SECURE_PROXY_ADDR_HEADER",
-      "CSRF_COOKIE_SAMESITE",
-      "SESSION_COOKIE_SAMESITE",
-      "SECURE_REFERRER_POLICY",
-    ],
-  },
-  // nova/privsep/__init__.py, and those of os_brick, vif_plug_ovs and vif_plug_linux_bridge
-  "nova.conf": {
-    privsep: [
-      "nova_sys_admin",
-      "privsep_osbrick",
-      "vif_plug_ovs_privileged",
-      "vif_plug_linux_bridge_privileged",
-    ],
-  },
-  // octavia/common/config.py
-  "octavia.conf": { listedSince: { neutron: "2025.2" } },
-  // All programs read neutron.conf; those on the hosts ml2_conf.ini as well, as neutron-server does.
-  "neutron.conf": {
-    together: { "*": ["*"] },
-    // neutron/conf/services/provider_configuration.py
-    listedSince: { service_providers: "2025.2" },
-  },
-  "ml2_conf.ini": {
-    base: "neutron.conf",
-    together: {
-      "linuxbridge_agent.ini": ["*"],
-      "macvtap_agent.ini": ["*"],
-      "openvswitch_agent.ini": ["*"],
-      "sriov_agent.ini": ["*"],
-    },
-  },
-  // The agent for DHCP reads that of Open vSwitch where it uses it.
-  "openvswitch_agent.ini": { base: "neutron.conf", together: { "dhcp_agent.ini": ["agent"] } },
-  // neutron/agent/ovn/metadata_agent.py
-  "neutron_ovn_metadata_agent.ini": {
-    base: "neutron.conf",
-    together: { "ml2_conf.ini": ["ovn", "ovn_nb_global"] },
-  },
-  // neutron/plugins/ml2/drivers/mech_sriov/agent/sriov_nic_agent.py
-  "sriov_agent.ini": { base: "neutron.conf", together: { "ml2_conf.ini": ["securitygroup"] } },
-  "dhcp_agent.ini": agent,
-  "l3_agent.ini": agent,
-  "linuxbridge_agent.ini": agent,
-  "macvtap_agent.ini": agent,
-  "metadata_agent.ini": agent,
-  "metering_agent.ini": agent,
-  "ovn_agent.ini": agent,
-};
+import { optionsOfLibraries } from "./unlisted-options";
 
 const complete = new WeakMap<FileOptions, FileOptions>();
 
@@ -138,7 +63,7 @@ export function withRegistered(known: ServiceOptions, file: FileOptions): FileOp
     );
   for (const library of known.libraries(file.file, release))
     addAll(groups, groupsOf(optionsOfLibraries[library], release));
-  addAll(groups, groupsOf(optionsOfFiles[origin], release));
+  addAll(groups, groupsOf(files[origin]?.unlisted, release));
   for (const { options } of groups.values())
     for (const name of anyValue)
       if (options.has(name)) options.set(name, { type: "other", default: options.get(name)!.default });

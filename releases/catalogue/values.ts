@@ -1,8 +1,8 @@
-import { describeType } from "./describe";
-import { parseValue } from "./parse";
 import { didYouMean } from "../../lib/nearest";
+import { describeType } from "./describe";
 import type { OptionType } from "./model";
 import { numberRemedy } from "./number-text";
+import { parseValue } from "./parse";
 import { writeValue } from "./write";
 
 /**

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { programText, withImports } from "../../components/service/program";
 import { hasScript } from "../../components/service/script-files";
-import { pythonOf } from "../../local/catalogue/environments";
 import { run } from "../../lib/run";
+import { pythonOf } from "../../local/catalogue/environments";
 import { goldenObjects, podsOf } from "../support/golden";
 
 /** The packages of services that are not named as the services are. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pythonOf } from "../../local/catalogue/environments";
 import { run } from "../../lib/run";
+import { pythonOf } from "../../local/catalogue/environments";
 import { tablesOf } from "../../releases/tables";
 
 /** The packages of services with tables, in one environment. */

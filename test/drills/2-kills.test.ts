@@ -5,8 +5,8 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { run } from "../../lib/run";
 import { createImage, eventually, kubectlJson, make, openstack } from "../support/cloud";
-import { pidsOf } from "../support/processes";
 import { project } from "../support/preview";
+import { pidsOf } from "../support/processes";
 
 const pulumiUp = /^pulumi up /;
 

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout as wait } from "node:timers/promises";
 import { run } from "../../lib/run";
-import { inNewPage, openBrowser } from "../support/browser";
 import { startAcmeServer } from "../support/acme";
+import { inNewPage, openBrowser } from "../support/browser";
 import { certificateOf } from "../support/certificate";
 import { createImage, endpoints, eventually, openstack, up } from "../support/cloud";
 

@@ -4,8 +4,8 @@ import { randomBytes } from "node:crypto";
 import { before, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { buildImages } from "../../images";
-import { pushImages } from "../../local/node/registry";
 import { run } from "../../lib/run";
+import { pushImages } from "../../local/node/registry";
 import { defaultServices } from "../../settings/schema";
 import {
   eventually,

@@ -3,8 +3,8 @@ import { closeSync, cpSync, mkdtempSync, openSync, rmSync, statSync, writeSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { guestImage } from "../../local/guest-image";
 import { run } from "../../lib/run";
+import { guestImage } from "../../local/guest-image";
 import { footprints } from "../../settings/footprints";
 import { deployRamdisk, diskSize, type Machine, startMachine } from "../support/bare-metal";
 import { createSwitch, network, nodeInterface, removeSwitch } from "../support/bare-metal/network";

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { before, test } from "node:test";
+import { attempt, run } from "../../lib/run";
 import { prepareFirstServer } from "../../local/first-server";
 import { onNode } from "../../local/node/namespaces";
 import { clusterNodes } from "../../local/node/node";
-import { attempt, run } from "../../lib/run";
 import { stackSettings } from "../../local/stack";
 import { startBareCluster } from "../support/bare-cluster";
 import { eventually, kubectl, make, openstack } from "../support/cloud";

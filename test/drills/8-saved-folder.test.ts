@@ -6,15 +6,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { after, before, test } from "node:test";
-import { authorityFile } from "../../local/authorities";
 import { layerOf } from "../../images/archive";
 import { debianImage } from "../../images/debian-image";
 import { pythonImage } from "../../images/definitions";
 import { run } from "../../lib/run";
+import { authorityFile } from "../../local/authorities";
 import { endpoints, eventually, up } from "../support/cloud";
+import { testLock } from "../support/locks";
 import { as, createMember, deleteMember, type Member, tryAs } from "../support/member";
 import { addServices } from "../support/services";
-import { testLock } from "../support/locks";
 
 /* Freezer's agent, in a server of a plain member, saves a folder and brings it back. */
 

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { buildImages } from "../../images";
-import { pushImages } from "../../local/node/registry";
 import { run } from "../../lib/run";
+import { pushImages } from "../../local/node/registry";
 import { type ClientLoop, startLoop } from "../support/client-loop";
 import { kubectl, kubectlJson, namespace, up } from "../support/cloud";
 import type { Overlay } from "../support/preview";

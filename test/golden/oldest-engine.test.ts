@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { engineProgram, oldestVersion } from "../../local/pulumi";
-import { run } from "../../lib/run";
 import { buildGo } from "../../images/tools/go";
+import { run } from "../../lib/run";
+import { engineProgram, oldestVersion } from "../../local/pulumi";
 import { everything, previewSteps } from "../support/preview";
 
 test(`Pulumi ${oldestVersion} previews the same resources for all services`, async () => {

@@ -6,11 +6,11 @@ import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
+import { buildGo } from "../../images/tools/go";
 import { installPackages } from "../../images/uv";
 import { requirements } from "../../lib/paths";
 import { attempt, run, type RunResult } from "../../lib/run";
 import { objectStore } from "../../local/tools";
-import { buildGo } from "../../images/tools/go";
 import { programs } from "../unit/scripts/python";
 
 const region = "eu-central-1";

@@ -29,7 +29,8 @@ for (const stack of ["aio", "base"])
   });
 
 test("With all services and monitoring, both stacks consist of what git says", async () => {
-  const [aio, base] = await Promise.all([previewSteps("aio", everything), previewSteps("base", everything)]);
+  const aio = await previewSteps("aio", everything);
+  const base = await previewSteps("base", everything);
   const inBase = readdirSync(join(__dirname, "base"));
   const isOptional = (file: string) =>
     !inBase.includes(file) && serviceNames.some((service) => file === `${service}.yaml`);

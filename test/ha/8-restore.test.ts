@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { run } from "../../lib/run";
 import { objectStore } from "../../local/node/object-store";
 import { pidOf } from "../../local/node/process";
-import { run } from "../../lib/run";
 import { eventually, openstack, up } from "../support/cloud";
 import { project } from "../support/preview";
 

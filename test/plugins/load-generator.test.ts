@@ -3,9 +3,9 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
-import { generateLoad } from "../../local/load/generator";
 import { project } from "../../lib/paths";
 import { attempt } from "../../lib/run";
+import { generateLoad } from "../../local/load/generator";
 
 test("The load generator's tests pass, against a cloud of their own", async () => {
   // The flags of the build, so that what it has compiled serves here too.

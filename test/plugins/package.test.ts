@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -34,6 +34,41 @@ test("A program of one's own previews a cloud, without a cluster", async () => {
   const created = preview.steps.filter(({ op }) => op === "create").map(({ urn }) => urn.split("::").pop());
   for (const name of ["cloud", "database", "keystone", "barbican"]) assert.ok(created.includes(name), name);
   assert.ok(!created.includes("nova"));
+});
+
+test("A program for commit 96358fd compiles and previews", async () => {
+  copyFileSync(join(project, "test/fixtures/programs/96358fd.ts.txt"), join(folder, "index.ts"));
+  // Only node16 reads the package's `exports`.
+  for (const module of ["commonjs", "node16"])
+    await execute(
+      "npx",
+      "tsc",
+      "--noEmit",
+      "--strict",
+      "--skipLibCheck",
+      "--target",
+      "es2022",
+      "--module",
+      module,
+      "index.ts",
+    );
+  writeFileSync(join(folder, "Pulumi.yaml"), "name: own\nruntime: nodejs\n");
+  await execute("pulumi", "stack", "init", "released");
+  assert.match(await execute("pulumi", "preview"), /freezer-chart\/Deployment\/openstack\/freezer-api/);
+});
+
+test("It has the image definitions, and not the local cluster", async () => {
+  assert.deepEqual(readdirSync(join(folder, "node_modules/genestack/dist")).sort(), [
+    "charts",
+    "cli",
+    "components",
+    "images",
+    "lib",
+    "package.json",
+    "releases",
+    "settings",
+  ]);
+  assert.doesNotMatch(await execute("npx", "genestack", "--help"), /^ +local /m);
 });
 
 test("The command genestack comes with it", async () => {

@@ -2,9 +2,9 @@ import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { network } from "../../local/node/node";
-import { run } from "../../lib/run";
 import { buildGo } from "../../images/tools/go";
+import { run } from "../../lib/run";
+import { network } from "../../local/node/node";
 import { selfSigned } from "./certificate";
 
 /** An authority that speaks ACME, at the address of the local cluster: Pebble, which Let's Encrypt makes for tests. */

@@ -1,10 +1,10 @@
 import { spawn } from "node:child_process";
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { run } from "../../lib/run";
 import { kubeconfig as localKubeconfig } from "../../local/kubeconfig";
 import { apiServer } from "../../local/node/node";
 import { pki } from "../../local/node/pki";
-import { run } from "../../lib/run";
 import { eventually } from "./cloud";
 
 export interface ApiServer {

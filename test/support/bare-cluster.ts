@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { environment } from "../../local/environment";
 import { buildImages } from "../../images";
+import { environment } from "../../local/environment";
 import { startCluster } from "../../local/node";
 import type { ClusterOptions } from "../../local/node/cluster-options";
 import { leadNames } from "../../local/node/names";

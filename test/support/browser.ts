@@ -1,9 +1,9 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import puppeteer, { type Browser, type Page } from "puppeteer-core";
-import { authorityFile } from "../../local/authorities";
 import { state } from "../../lib/paths";
 import { run } from "../../lib/run";
+import { authorityFile } from "../../local/authorities";
 import { project } from "./preview";
 
 /** Where pictures of pages go. */

@@ -2,8 +2,8 @@ import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { objectsFor, objectStore, prepareStore, storeProcess } from "../../local/node/object-store";
 import { buildGo } from "../../images/tools/go";
+import { objectsFor, objectStore, prepareStore, storeProcess } from "../../local/node/object-store";
 import { objectStore as program } from "../../local/tools";
 import { eventually } from "./cloud";
 

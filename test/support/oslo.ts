@@ -1,8 +1,8 @@
 import { join } from "node:path";
-import { pythonOf } from "../../local/catalogue/environments";
 import { run } from "../../lib/run";
-import { catalogue } from "../../releases/catalogue/catalogue";
+import { pythonOf } from "../../local/catalogue/environments";
 import { files } from "../../local/catalogue/files";
+import { catalogue } from "../../releases/catalogue/catalogue";
 import type { Component } from "../../releases/versions";
 
 /* What oslo.config says, run from the released packages: see test/catalogue/oslo.py. */

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { registryConfig } from "../../local/node/registry";
 import { project } from "../../lib/paths";
 import { run } from "../../lib/run";
+import { registryConfig } from "../../local/node/registry";
 
 /** A container registry on the loopback, empty at first. */
 export interface Registry {

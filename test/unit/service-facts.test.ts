@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { gatewayCaOf, hasVolumeBackups, octaviaProviderOf } from "../../components/service-facts";
-import { footprintOf } from "../../settings/footprints";
+import { gatewayCaOf } from "../../components/install/gateway";
+import { hasVolumeBackups } from "../../components/openstack/cinder/settings";
+import { octaviaProviderOf } from "../../components/openstack/octavia/settings";
+import { specOf } from "../../settings/footprints";
 import { cloudSettings } from "../../settings/read";
 import { serviceNames, type SettingsInput } from "../../settings/schema";
 
@@ -35,10 +37,7 @@ test("Clusters use amphorae where they exist, OVN otherwise, and nothing without
 });
 
 test("Volume backups need Cinder and a target, from the settings or the footprint", () => {
-  const has = (given: Partial<SettingsInput>) => {
-    const settings = settingsWith(given);
-    return hasVolumeBackups(settings, footprintOf(settings));
-  };
+  const has = (given: Partial<SettingsInput>) => hasVolumeBackups(specOf(settingsWith(given)));
   assert.equal(has({}), true);
   assert.equal(has({ cinder: { backup: { type: "none" } } }), false);
   assert.equal(has({ services: ["keystone"] }), false);

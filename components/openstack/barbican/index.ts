@@ -1,9 +1,11 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { type ServiceDescription, wsgi } from "../../service/description";
+import type { InstallContext } from "../../service/install-context";
 import { keysPod } from "../../service/keys";
 import { environment } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+import { endpoints } from "./definition";
 
 /** `Given` is inferred: the configuration as it is written. */
 export type BarbicanArgs<Given = {}> = OpenStackServiceArgs<Checked<"barbican", Given>>;
@@ -12,6 +14,10 @@ export type BarbicanArgs<Given = {}> = OpenStackServiceArgs<Checked<"barbican", 
 export class Barbican<const Given = {}> extends OpenStackService {
   constructor(name: string, args: BarbicanArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Barbican", name, barbican(args), args, opts);
+  }
+
+  static install({ args, opts }: InstallContext): Barbican {
+    return new Barbican("barbican", args("barbican"), opts);
   }
 }
 
@@ -26,11 +32,11 @@ const kek = { secret: "barbican-kek", file: "kek.conf", text: "[simple_crypto_pl
 export function barbican({ publicUrl }: Pick<BarbicanArgs, "publicUrl">) {
   return {
     name: "barbican",
-    catalog: [{ type: "key-manager", name: "barbican", workload: "api" }],
+    catalog: [{ type: endpoints.api.type, name: "barbican", workload: "api" }],
     databases: { barbican: "database" },
     workloads: {
       api: wsgi(`config:${environment}/etc/barbican/barbican-api-paste.ini`, {
-        port: 9311,
+        port: endpoints.api.port,
         health: "/healthcheck",
         // It reads the key once, and a restore may change that.
         stateless: false,

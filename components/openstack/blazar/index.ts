@@ -1,11 +1,14 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { apiPorts } from "../../../releases/services";
+import { untilListening } from "../../service/await-connections";
 import { environmentName } from "../../service/configuration";
 import { consumer, type ServiceDescription, wsgi } from "../../service/description";
+import type { InstallContext } from "../../service/install-context";
 import { environment, PROGRAMS, pythonCommand } from "../../service/program";
-import { untilListening } from "../../service/await-connections";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { serviceDomain, serviceProject } from "../../service/shared-config";
+import { endpoints } from "./definition";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface BlazarArgs<Given = object> extends OpenStackServiceArgs<Checked<"blazar", Given>> {
@@ -16,6 +19,10 @@ export interface BlazarArgs<Given = object> extends OpenStackServiceArgs<Checked
 export class Blazar<const Given = object> extends OpenStackService {
   constructor(name: string, args: BlazarArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Blazar", name, blazar(args), args, opts);
+  }
+
+  static install({ args, opts }: InstallContext): Blazar {
+    return new Blazar("blazar", args("blazar"), opts);
   }
 }
 
@@ -32,13 +39,13 @@ export function blazar({
   };
   return {
     name: "blazar",
-    catalog: [{ type: "reservation", name: "blazar", workload: "api", path: "/v1" }],
+    catalog: [{ type: endpoints.api.type, name: "blazar", workload: "api", path: "/v1" }],
     databases: { blazar: "database" },
     messaging: true,
     workloads: {
       // Whatever it is asked, it answers only who has a token.
       api: wsgi("internal_keystone:application", {
-        port: 1234,
+        port: endpoints.api.port,
         env: [
           password,
           { name: "PYTHONPATH", value: PROGRAMS },
@@ -66,13 +73,14 @@ export function blazar({
         "head",
       ],
     },
+    scriptTargets: { "reservation_pool.py": ["keystone"] },
     jobOptions: {},
     jobs: {
       // Of the hosts that can be reserved.
       pool: {
         command: pythonCommand("reservation_pool.py", `/etc/blazar/${file}`, region),
         dependsOn: ["Job/register"],
-        init: { nova: { command: untilListening("nova-api", 8774) } },
+        init: { nova: { command: untilListening("nova-api", apiPorts.nova) } },
         databases: [],
       },
     },

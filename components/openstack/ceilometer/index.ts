@@ -1,14 +1,18 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
-import { archivePolicy, type Definitions, usualDefinitions } from "./definitions";
+import { apiPorts } from "../../../releases/services";
+import { untilListening } from "../../service/await-connections";
 import { environmentName, renderYaml } from "../../service/configuration";
 import { consumer, type ServiceDescription, type Workload } from "../../service/description";
-import type { Compute } from "../nova/compute";
-import { libvirtReader, readOnlyUri } from "../nova/libvirt-reader";
+import type { InstallContext } from "../../service/install-context";
 import { isRecent, pythonCommand } from "../../service/program";
-import { untilListening } from "../../service/await-connections";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { serviceLogin } from "../../service/shared-config";
+import type { Compute } from "../nova/compute";
+import { libvirtReader, readOnlyUri } from "../nova/libvirt-reader";
+import { computeOf, libvirtImageOf } from "../nova/settings";
+import type { CeilometerSpec } from "./definition";
+import { archivePolicy, type Definitions, usualDefinitions } from "./definitions";
 
 /** It has no API. `Given` is inferred: the configuration as it is written. */
 export interface CeilometerArgs<Given = object> extends Omit<
@@ -27,10 +31,16 @@ export class Ceilometer<const Given = object> extends OpenStackService {
   constructor(name: string, args: CeilometerArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Ceilometer", name, ceilometer(args), { ...args, publicUrl: "" }, opts);
   }
+
+  static install({ args, opts, ...spec }: InstallContext<CeilometerSpec>): Ceilometer {
+    const { definitions } = spec.settings.ceilometer;
+    const compute = { ...computeOf(spec), image: libvirtImageOf(spec.settings) };
+    return new Ceilometer("ceilometer", { ...args("ceilometer"), definitions, compute }, opts);
+  }
 }
 
 const polled = "/tmp/polled";
-const gnocchi = { host: "gnocchi-api", port: 8041 };
+const gnocchi = { host: "gnocchi-api", port: apiPorts.gnocchi };
 
 export function ceilometer({
   region,
@@ -87,6 +97,7 @@ export function ceilometer({
         : {}),
     },
     migrations: {},
+    scriptTargets: { "ceilometer_resources.py": ["keystone"] },
     jobOptions: {},
     jobs: {
       resources: {

@@ -1,13 +1,12 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { UserError } from "../../../lib/error";
+import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { podNames } from "../../chart/stateful-set";
 import { warn } from "../../chart/warn";
-import { type Backend, backend, backendGroups, undeclaredBackends, type VolumeBackend } from "./backends";
-import { backup as backupTarget, type VolumeBackup } from "./backup";
 import { type Configuration, environmentName } from "../../service/configuration";
 import { consumer, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import { helperPath, helperVolume } from "../../service/helpers";
+import type { InstallContext } from "../../service/install-context";
 import { keyManager, keyManagerClient } from "../../service/key-manager";
 import { keysRules } from "../../service/keys";
 import { environment, pythonCommand } from "../../service/program";
@@ -16,6 +15,10 @@ import { serviceClean } from "../../service/service-clean";
 import { greenPool, locksInDatabase, serviceDomain, shutdownTimeout } from "../../service/shared-config";
 import { type Access, together } from "../../service/storage";
 import type { EnvValues } from "../../service/values";
+import { type Backend, backend, backendGroups, undeclaredBackends, type VolumeBackend } from "./backends";
+import { backup as backupTarget, type VolumeBackup } from "./backup";
+import { endpoints } from "./definition";
+import { backendsOf, type CinderSpec, volumeBackupOf } from "./settings";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface CinderArgs<Given = {}> extends OpenStackServiceArgs<Checked<"cinder", Given>> {
@@ -35,6 +38,14 @@ export class Cinder<const Given = {}> extends OpenStackService {
     super("Cinder", name, cinder(args), args, opts);
     if (Object.keys(args.backends).length === 0)
       warn("Cinder has no volume backend: declare one in genestack:cinder.backends", this);
+  }
+
+  static install({ args, opts, ...spec }: InstallContext<CinderSpec>): Cinder {
+    return new Cinder(
+      "cinder",
+      { ...args("cinder"), backends: backendsOf(spec), backup: volumeBackupOf(spec) },
+      opts,
+    );
   }
 }
 
@@ -158,15 +169,15 @@ export function cinder({
     name: "cinder",
     catalog: [
       // The name that clients ask for until 2024.2, and the one that they ask for since.
-      { type: "volumev3", name: "cinderv3", workload: "api", path: "/v3/%(project_id)s" },
-      { type: "block-storage", name: "cinder", workload: "api", path: "/v3/%(project_id)s" },
+      { type: endpoints.api.aliases[0]!, name: "cinderv3", workload: "api", path: "/v3/%(project_id)s" },
+      { type: endpoints.api.type, name: "cinder", workload: "api", path: "/v3/%(project_id)s" },
     ],
     databases: { cinder: "database" },
     messaging: true,
     clients: ["nova", "service_user", keyManagerClient],
     workloads: {
       api: wsgi("cinder.wsgi.wsgi:initialize_application", {
-        port: 8776,
+        port: endpoints.api.port,
         health: "/healthcheck",
         // tooz connects at startup and does not retry.
         awaitsDatabase: true,
@@ -183,6 +194,7 @@ export function cinder({
     identity: tenant?.identity,
     checksUpgrades: true,
     migrations: { "db-sync": [manage, "db", "sync"] },
+    scriptTargets: { "cinder_internal_tenant.py": ["database", "keystone"] },
     jobOptions: {},
     jobs: {
       "volume-types": { command: pythonCommand("volume_types.py", ...names), dependsOn: ["Job/db-sync"] },

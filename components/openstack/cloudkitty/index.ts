@@ -1,13 +1,15 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { UserError } from "../../../lib/error";
-import { granularities } from "../ceilometer/definitions";
-import { metricsFile, namesVolumeTypeIds, type Prices } from "./prices";
+import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { renderYaml } from "../../service/configuration";
 import { consumer, type ServiceDescription, wsgi } from "../../service/description";
+import type { InstallContext } from "../../service/install-context";
 import { environment, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { greenPool, locksInDatabase } from "../../service/shared-config";
+import { granularities } from "../ceilometer/definitions";
+import { type CloudkittySpec, endpoints } from "./definition";
+import { metricsFile, namesVolumeTypeIds, type Prices } from "./prices";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface CloudkittyArgs<Given = object> extends OpenStackServiceArgs<Checked<"cloudkitty", Given>> {
@@ -20,6 +22,10 @@ export interface CloudkittyArgs<Given = object> extends OpenStackServiceArgs<Che
 export class Cloudkitty<const Given = object> extends OpenStackService {
   constructor(name: string, args: CloudkittyArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Cloudkitty", name, cloudkitty(args), args, opts);
+  }
+
+  static install({ settings, args, opts }: InstallContext<CloudkittySpec>): Cloudkitty {
+    return new Cloudkitty("cloudkitty", { ...args("cloudkitty"), prices: settings.cloudkitty.prices }, opts);
   }
 }
 
@@ -71,13 +77,13 @@ export function cloudkitty(args: CloudkittySurroundings) {
   const gnocchi = { region_name: region };
   return {
     name: "cloudkitty",
-    catalog: [{ type: "rating", name: "cloudkitty", workload: "api" }],
+    catalog: [{ type: endpoints.api.type, name: "cloudkitty", workload: "api" }],
     databases: { cloudkitty: "database" },
     messaging: true,
     clients: ["collector_gnocchi", "fetcher_gnocchi"],
     workloads: {
       api: wsgi("cloudkitty.api.app:build_wsgi_app", {
-        ...{ port: 8889, health: "/healthcheck" },
+        ...{ port: endpoints.api.port, health: "/healthcheck" },
         files: [file, pipelinesFile, metrics],
       }),
       processor: consumer(pythonCommand("cloudkitty_processor.py"), {
@@ -93,6 +99,7 @@ export function cloudkitty(args: CloudkittySurroundings) {
       "db-sync": [`${environment}/bin/cloudkitty-dbsync`, "upgrade"],
       "storage-init": [`${environment}/bin/cloudkitty-storage-init`],
     },
+    scriptTargets: { "rating_prices.py": ["keystone", "own"] },
     jobOptions: { "storage-init": ["storage"] },
     ...(prices
       ? {

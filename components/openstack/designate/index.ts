@@ -1,13 +1,17 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import type { Backups } from "../../backup";
-import { poolFile, poolKey, poolServers } from "./name-servers";
 import { consumer, type Pod, type ServiceDescription, wsgi } from "../../service/description";
 import { authorityFile } from "../../service/internal-tls";
 import { besidePipelines } from "../../service/pipelines";
 import { environment, pythonCommand } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { greenPool, locksInDatabase } from "../../service/shared-config";
+import { poolFile, poolKey, poolServers } from "./name-servers";
+import { isIPv4 } from "node:net";
+import { images } from "../../../releases/images";
+import type { InstallContext } from "../../service/install-context";
+import { type DesignateSpec, endpoints } from "./definition";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface DesignateArgs<Given = object> extends OpenStackServiceArgs<Checked<"designate", Given>> {
@@ -29,6 +33,14 @@ export interface DesignateArgs<Given = object> extends OpenStackServiceArgs<Chec
 export class Designate<const Given = object> extends OpenStackService {
   constructor(name: string, args: DesignateArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Designate", name, designate(args), args, opts);
+  }
+
+  static install({ settings, args, opts }: InstallContext<DesignateSpec>): Designate {
+    const { domain, imageRegistry } = settings;
+    const { pools, nameServers = [isIPv4(domain) ? "ns.openstack.internal" : `ns.${domain}`] } =
+      settings.designate;
+    const bindImage = images(imageRegistry).bind;
+    return new Designate("designate", { ...args("designate"), bindImage, pools, nameServers }, opts);
   }
 }
 
@@ -66,13 +78,17 @@ export function designate(args: DesignateSurroundings) {
   const pools = Object.keys(args.pools ?? {});
   return {
     name: "designate",
-    catalog: [{ type: "dns", name: "designate", workload: "api" }],
+    catalog: [{ type: endpoints.api.type, name: "designate", workload: "api" }],
     databases: { designate: "database" },
     messaging: true,
     workloads: {
       api: {
         // designate-central does the work while it waits.
-        ...wsgi("designate.api.wsgi:init_application", { port: 9001, threads: 2, health: "/healthcheck" }),
+        ...wsgi("designate.api.wsgi:init_application", {
+          port: endpoints.api.port,
+          threads: 2,
+          health: "/healthcheck",
+        }),
         ...besidePipelines("designate"),
         databases: [],
         files: [file],

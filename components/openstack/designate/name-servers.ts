@@ -1,5 +1,5 @@
-import type { DesignateSurroundings } from "./index";
 import type { ServiceDescription, Workload } from "../../service/description";
+import type { DesignateSurroundings } from "./index";
 
 /** The zone that names all others of a pool, by which its servers know what they answer for (RFC 9432). */
 const catalogZone = (pool?: string) => (pool ? `${pool}.pools.invalid.` : "catalog.invalid.");

@@ -1,8 +1,10 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { type ServiceDescription, wsgi } from "../../service/description";
+import type { InstallContext } from "../../service/install-context";
 import { environment, pythonCommand } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+import { endpoints } from "./definition";
 
 /** `Given` is inferred: the configuration as it is written. */
 export type FreezerArgs<Given = object> = OpenStackServiceArgs<Checked<"freezer", Given>>;
@@ -12,14 +14,18 @@ export class Freezer<const Given = object> extends OpenStackService {
   constructor(name: string, args: FreezerArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Freezer", name, freezer, args, opts);
   }
+
+  static install({ args, opts }: InstallContext): Freezer {
+    return new Freezer("freezer", args("freezer"), opts);
+  }
 }
 
 export const freezer = {
   name: "freezer",
-  catalog: [{ type: "backup", name: "freezer", workload: "api" }],
+  catalog: [{ type: endpoints.api.type, name: "freezer", workload: "api" }],
   databases: { freezer: "database" },
   workloads: {
-    api: wsgi("freezer_api.service:initialize_app", { port: 9090, health: "/healthcheck" }),
+    api: wsgi("freezer_api.service:initialize_app", { port: endpoints.api.port, health: "/healthcheck" }),
   },
   migrations: { "db-sync": pythonCommand("freezer_database.py") },
   jobOptions: {},

@@ -1,6 +1,8 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { apiPorts } from "../../../releases/services";
 import { warn } from "../../chart/warn";
+import { sharedVolume } from "../../service/cloud-spec";
 import {
   type Configuration,
   environmentName,
@@ -8,14 +10,16 @@ import {
   mergeConfiguration,
 } from "../../service/configuration";
 import type { Claim, ServiceDescription } from "../../service/description";
-import { openStoreWarnings, storesEgress } from "./egress";
-import { checkLocationsHidden, showsDirectUrl } from "./locations";
-import { home, type ImageStores, store, storeGroups, usualStores } from "./stores";
+import type { InstallContext } from "../../service/install-context";
 import { keyManager, keyManagerClient } from "../../service/key-manager";
 import { environment, noClients, portBehindProxy } from "../../service/program";
 import { seed } from "../../service/seed";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { together } from "../../service/storage";
+import { endpoints, type GlanceSpec } from "./definition";
+import { openStoreWarnings, storesEgress } from "./egress";
+import { checkLocationsHidden, showsDirectUrl } from "./locations";
+import { home, type ImageStores, store, storeGroups, usualStores } from "./stores";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface GlanceArgs<Given = {}> extends OpenStackServiceArgs<Checked<"glance", Given>> {
@@ -37,6 +41,15 @@ export class Glance<const Given = {}> extends OpenStackService {
     for (const message of openStoreWarnings(args.stores ?? usualStores, userOptions(args)))
       warn(message, this);
   }
+
+  static install({ settings, footprint, args, opts }: InstallContext<GlanceSpec>): Glance {
+    const { stores, storage, webServers } = settings.glance;
+    return new Glance(
+      "glance",
+      { ...args("glance"), stores, storage: sharedVolume(footprint, storage), webServers },
+      opts,
+    );
+  }
 }
 
 /** The options of glance-api.conf that the user has set. */
@@ -49,7 +62,7 @@ const userOptions = ({
 }): Groups => mergeConfiguration(config as Configuration, unchecked)["glance-api.conf"] ?? {};
 
 const manage = `${environment}/bin/glance-manage`;
-const port = 9292;
+const port = endpoints.api.port;
 
 export function glance({
   storage,
@@ -91,7 +104,7 @@ export function glance({
   const { egress, publicPorts } = storesEgress(stores);
   return {
     name: "glance",
-    catalog: [{ type: "image", name: "glance", workload: "api" }],
+    catalog: [{ type: endpoints.api.type, name: "glance", workload: "api" }],
     databases: { glance: "database" },
     messaging: true,
     clients: [keyManagerClient],
@@ -139,7 +152,7 @@ export function glance({
     // Images are also imported from web servers, when a user asks.
     web: { ports: [...new Set([80, 443, ...publicPorts])], private: webServers },
     // Barbican, and the pod that an image was sent to, where another one imports it.
-    peers: [9311, ...(keepsFiles ? [] : [peerPort])],
+    peers: [apiPorts.barbican, ...(keepsFiles ? [] : [peerPort])],
     config: config("glance", {
       "glance-api.conf": {
         DEFAULT: {

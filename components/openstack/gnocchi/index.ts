@@ -1,11 +1,14 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { sharedVolume } from "../../service/cloud-spec";
 import { type Claim, type ServiceDescription, wsgi } from "../../service/description";
-import { type MeasureStore, storeOf } from "./stores";
+import type { InstallContext } from "../../service/install-context";
 import { connectedTo } from "../../service/pod-values";
 import { environment } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { locksInDatabase } from "../../service/shared-config";
+import { endpoints, type GnocchiSpec } from "./definition";
+import { type MeasureStore, storeOf } from "./stores";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface GnocchiArgs<Given = object> extends OpenStackServiceArgs<Checked<"gnocchi", Given>> {
@@ -23,6 +26,15 @@ export interface GnocchiArgs<Given = object> extends OpenStackServiceArgs<Checke
 export class Gnocchi<const Given = object> extends OpenStackService {
   constructor(name: string, args: GnocchiArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Gnocchi", name, gnocchi(args), args, opts);
+  }
+
+  static install({ settings, footprint, args, opts }: InstallContext<GnocchiSpec>): Gnocchi {
+    const { store, storage } = settings.gnocchi;
+    return new Gnocchi(
+      "gnocchi",
+      { ...args("gnocchi"), store, storage: sharedVolume(footprint, storage) },
+      opts,
+    );
   }
 }
 
@@ -48,11 +60,14 @@ export function gnocchi(args: GnocchiSurroundings) {
   };
   return {
     name: "gnocchi",
-    catalog: [{ type: "metric", name: "gnocchi", workload: "api" }],
+    catalog: [{ type: endpoints.api.type, name: "gnocchi", workload: "api" }],
     databases: { gnocchi: { group: "indexer", option: "url", dialect: "mysql+pymysql", pool: "database" } },
     without: ["oslo.log"],
     workloads: {
-      api: { ...wsgi("gnocchi.rest.wsgi:application=", { port: 8041, health: "/healthcheck" }), ...storing },
+      api: {
+        ...wsgi("gnocchi.rest.wsgi:application=", { port: endpoints.api.port, health: "/healthcheck" }),
+        ...storing,
+      },
       // Works on what has come in.
       metricd: {
         command: () => [`${environment}/bin/gnocchi-metricd`],

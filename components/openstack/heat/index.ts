@@ -1,11 +1,14 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { heatResources } from "../../../releases/services";
 import { environmentName } from "../../service/configuration";
 import { consumer, type ServiceDescription, wsgi } from "../../service/description";
+import type { InstallContext } from "../../service/install-context";
 import { keysPod } from "../../service/keys";
 import { environment, importable } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { poolTimeout } from "../../service/shared-config";
+import { endpoints, type HeatSpec } from "./definition";
 
 /** `Given` is inferred: the configuration as it is written. `exposed.cfn` is where instances reach Heat. */
 export interface HeatArgs<Given = {}> extends OpenStackServiceArgs<Checked<"heat", Given>> {
@@ -17,6 +20,10 @@ export interface HeatArgs<Given = {}> extends OpenStackServiceArgs<Checked<"heat
 export class Heat<const Given = {}> extends OpenStackService {
   constructor(name: string, args: HeatArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Heat", name, heat(args), args, opts);
+  }
+
+  static install({ settings, args, opts }: InstallContext<HeatSpec>): Heat {
+    return new Heat("heat", { ...args("heat"), webServers: settings.heat.webServers }, opts);
   }
 }
 
@@ -91,8 +98,8 @@ export function heat({
   return {
     name: "heat",
     catalog: [
-      { type: "orchestration", name: "heat", workload: "api", path: "/v1/%(project_id)s" },
-      { type: "cloudformation", name: "heat-cfn", workload: "cfn", path: "/v1" },
+      { type: endpoints.api.type, name: "heat", workload: "api", path: "/v1/%(project_id)s" },
+      { type: endpoints.cfn.type, name: "heat-cfn", workload: "cfn", path: "/v1" },
     ],
     databases: { heat: "database" },
     messaging: true,
@@ -100,8 +107,14 @@ export function heat({
     trustee: "trustee",
     workloads: {
       // The engine does the work while they wait: with more threads, each request only waits longer for it.
-      api: wsgi(api, { port: 8004, threads: 2, health: "/healthcheck", databases: [] }),
-      cfn: wsgi(cfn, { port: 8000, threads: 2, health: "/healthcheck", databases: [], ...signatures }),
+      api: wsgi(api, { port: endpoints.api.port, threads: 2, health: "/healthcheck", databases: [] }),
+      cfn: wsgi(cfn, {
+        port: endpoints.cfn.port,
+        threads: 2,
+        health: "/healthcheck",
+        databases: [],
+        ...signatures,
+      }),
       engine: consumer([`${environment}/bin/heat-engine`], {
         // Which types of resources users may have.
         enforces: "all",
@@ -129,20 +142,7 @@ export function heat({
     },
     // Templates may lie on web servers.
     web: { ports: [80, 443], private: webServers },
-    // Every service that heat/engine/resources/openstack has resource types for.
-    calls: [
-      "glance",
-      "barbican",
-      "cinder",
-      "neutron",
-      "nova",
-      "designate",
-      "octavia",
-      "magnum",
-      "ironic",
-      "zaqar",
-      "blazar",
-    ],
+    calls: heatResources,
     // OS::Heat::Stack calls the public endpoint, as [clients_heat] says.
     callsGateway: true,
     config: config("heat", {

@@ -1,12 +1,18 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { horizonPlugins } from "../../../releases/services";
 import { renderPolicies } from "../../service/configuration";
 import { type ServiceDescription, wsgi } from "../../service/description";
+import type { InstallContext } from "../../service/install-context";
 import { authorityFile } from "../../service/internal-tls";
-import type { Network } from "../ovn/network";
 import { environment } from "../../service/program";
-import { portsOf } from "../../service/service-url";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+import { portsOf } from "../../service/service-url";
+import { hasVolumeBackups } from "../cinder/settings";
+import type { KeystoneSpec } from "../keystone/settings";
+import { networkOf, type NeutronSpec } from "../neutron/settings";
+import type { Network } from "../ovn/network";
+import { endpoints } from "./definition";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface HorizonArgs<Given = {}> extends OpenStackServiceArgs<Checked<"horizon", Given>> {
@@ -27,6 +33,22 @@ export interface HorizonArgs<Given = {}> extends OpenStackServiceArgs<Checked<"h
 export class Horizon<const Given = {}> extends OpenStackService {
   constructor(name: string, args: HorizonArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Horizon", name, horizon(args), args, opts);
+  }
+
+  static install({ args, opts, catalog, ...spec }: InstallContext<KeystoneSpec & NeutronSpec>): Horizon {
+    const { services, keystone, nova } = spec.settings;
+    return new Horizon(
+      "horizon",
+      {
+        ...args("horizon"),
+        services: catalog,
+        identityProviders: Object.keys(keystone.identityProviders ?? {}),
+        volumeBackups: hasVolumeBackups(spec),
+        consoles: nova.console !== "none",
+        network: services.includes("neutron") ? networkOf(spec) : undefined,
+      },
+      opts,
+    );
   }
 }
 
@@ -88,10 +110,11 @@ export function horizon({
 }) {
   const { hostname, protocol } = new URL(publicUrl);
   const secure = protocol === "https:";
+  const plugins = services.flatMap(({ service = "" }) => horizonPlugins[service] ?? []);
   const dashboard = wsgi(
     "openstack_dashboard.wsgi:application=",
     // Most of the time it waits for the answers of others, of which a page in a browser asks several at once.
-    { port: 8080, threads: 4, health: "/auth/login/", healthHost: hostname },
+    { port: endpoints.dashboard.port, threads: 4, health: "/auth/login/", healthHost: hostname },
     [
       `--static-map=/static=${files}`,
       // A browser on a slow line takes its files without a thread of the dashboard's.
@@ -121,10 +144,7 @@ export function horizon({
           { name: "DJANGO_SETTINGS_MODULE", value: "openstack_dashboard.settings" },
           { name: "PYTHONPATH", value: "/programs" },
           { name: "OS_SETTINGS__SECRET_KEY", secret: "horizon-secret-key", key: "password" },
-          // Its plugin asks Keystone at every page whether the cloud has the service.
-          ...(services.some(({ service }) => service === "masakari")
-            ? [{ name: "LOCAL_PLUGINS", value: "masakaridashboard" }]
-            : []),
+          ...(plugins.length > 0 ? [{ name: "LOCAL_PLUGINS", value: plugins.join(" ") }] : []),
         ],
         volumes: { programs: { path: "/programs", files: ["local.py", "horizon_login.py"] } },
       },

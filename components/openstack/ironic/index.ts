@@ -3,11 +3,13 @@ import { type Checked, type Config, config } from "../../../releases/catalogue/t
 import { environmentName } from "../../service/configuration";
 import { consumer, type ServiceDescription, wsgi } from "../../service/description";
 import { type GatewayCa, gatewayCaFile } from "../../service/gateway-ca";
-import { networkBoot } from "./network-boot";
-import type { AgentImages, MachineNetwork } from "./settings";
+import type { InstallContext } from "../../service/install-context";
 import { environment, importable, PROGRAMS, python } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { greenPool } from "../../service/shared-config";
+import { endpoints, type IronicSpec } from "./definition";
+import { networkBoot } from "./network-boot";
+import type { AgentImages, MachineNetwork } from "./settings";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface IronicArgs<Given = object> extends OpenStackServiceArgs<Checked<"ironic", Given>> {
@@ -24,6 +26,12 @@ export interface IronicArgs<Given = object> extends OpenStackServiceArgs<Checked
 export class Ironic<const Given = object> extends OpenStackService {
   constructor(name: string, args: IronicArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Ironic", name, ironic(args), args, opts);
+  }
+
+  static install({ settings, args, opts, get, gatewayCa }: InstallContext<IronicSpec>): Ironic {
+    const { agent, network } = settings.ironic;
+    const uses = network && [get("neutron")];
+    return new Ironic("ironic", { ...args("ironic"), agent, network, gatewayCa, uses }, opts);
   }
 }
 
@@ -62,12 +70,16 @@ export function ironic({
   const internal = { region_name: region, valid_interfaces: ["internal"] };
   return {
     name: "ironic",
-    catalog: [{ type: "baremetal", name: "ironic", workload: "api" }],
+    catalog: [{ type: endpoints.api.type, name: "ironic", workload: "api" }],
     databases: { ironic: "database" },
     messaging: true,
     clients: ["service_catalog", "glance", "neutron", "nova", "cinder"],
     workloads: {
-      api: wsgi("ironic_api:application=", { port: 6385, health: "/", ...importable("ironic_api.py") }),
+      api: wsgi("ironic_api:application=", {
+        port: endpoints.api.port,
+        health: "/",
+        ...importable("ironic_api.py"),
+      }),
       // Each has its share of the machines, which reach it at the address of its node.
       conductor: consumer([...withCa, `${environment}/bin/ironic-conductor`], {
         host: { network: true },
@@ -87,6 +99,7 @@ export function ironic({
     },
     checksUpgrades: true,
     migrations: { "db-sync": [`${environment}/bin/ironic-dbsync`, "upgrade"] },
+    scriptTargets: { "provider_network.py": ["keystone", "neutron"] },
     jobOptions: {},
     jobs: pxe?.jobs,
     texts: { ...pxe?.texts, ...ca?.texts },

@@ -1,14 +1,18 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config as options } from "../../../releases/catalogue/types";
+import { images } from "../../../releases/images";
 import { type Pod, type ServiceDescription, wsgi } from "../../service/description";
-import { federation, type IdentityProviders } from "./identity-providers";
-import { domainAccess, domainFiles, domainOptions, type LdapDomains, ldapPorts } from "./ldap-domains";
+import type { InstallContext } from "../../service/install-context";
+import { keysPod } from "../../service/keys";
 import { environment, pythonCommand } from "../../service/program";
 import { administrator, userOptions } from "../../service/registration";
-import { keysPod } from "../../service/keys";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { originOf } from "../../service/service-url";
 import { serviceDomain } from "../../service/shared-config";
+import { endpoints } from "./definition";
+import { federation, type IdentityProviders } from "./identity-providers";
+import { domainAccess, domainFiles, domainOptions, type LdapDomains, ldapPorts } from "./ldap-domains";
+import type { KeystoneSpec } from "./settings";
 
 /** Keystone has no other service before it. `Given` is inferred: the configuration as it is written. */
 export interface KeystoneArgs<Given = {}> extends Omit<
@@ -50,6 +54,26 @@ export class Keystone<const Given = {}> extends OpenStackService implements Iden
   /** Password of user `admin`. Secret output. */
   get adminPassword(): pulumi.Output<string> {
     return this.credentials("admin").password;
+  }
+
+  static install({ settings, args, opts, all, publicUrlOf }: InstallContext<KeystoneSpec>): Keystone {
+    const { services, keystone, imageRegistry } = settings;
+    return new Keystone(
+      "keystone",
+      {
+        ...args("keystone"),
+        services: [...services],
+        clients: pulumi
+          .output(all.then((clients) => clients.map(({ ready }) => ready)))
+          .apply((ready) => ready.flat()),
+        // Checked as `config` is.
+        domains: keystone.domains as unknown as LdapDomains | undefined,
+        identityProviders: keystone.identityProviders,
+        apacheImage: images(imageRegistry).apache,
+        dashboards: services.includes("horizon") ? [publicUrlOf("horizon")] : [],
+      },
+      opts,
+    );
   }
 }
 
@@ -102,7 +126,7 @@ function passwordHashes(config: Config<"keystone"> = {}): {
   };
 }
 
-const apiPort = 5000;
+const apiPort = endpoints.api.port;
 
 /** What decides on Keystone's description. */
 type Given = Pick<
@@ -153,7 +177,7 @@ export function keystone({
   const { volumes, ...ldap } = domainAccess(domains);
   return {
     name: "keystone",
-    catalog: [{ type: "identity", name: "keystone", workload: "api", path: "/v3" }],
+    catalog: [{ type: endpoints.api.type, name: "keystone", workload: "api", path: "/v3" }],
     databases: { keystone: "database" },
     caching: true,
     workloads: {
@@ -174,6 +198,7 @@ export function keystone({
       ...providers.secrets,
     },
     migrations: { "db-sync": [keystoneManage, "db_sync", "--expand"] },
+    scriptTargets: { "deregister.py": ["keystone"], "identity_providers.py": ["keystone"] },
     jobOptions: {
       bootstrap: [
         "assignment.driver",

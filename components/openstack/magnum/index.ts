@@ -3,8 +3,11 @@ import { type Checked, type Config, config } from "../../../releases/catalogue/t
 import { environmentName } from "../../service/configuration";
 import { consumer, type ServiceDescription, wsgi } from "../../service/description";
 import { type GatewayCa, gatewayCaFile } from "../../service/gateway-ca";
+import type { InstallContext } from "../../service/install-context";
 import { environment, importable, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+import { octaviaProviderOf } from "../octavia/settings";
+import { endpoints, type MagnumSpec } from "./definition";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface MagnumArgs<Given = object> extends OpenStackServiceArgs<Checked<"magnum", Given>> {
@@ -24,6 +27,12 @@ export interface MagnumArgs<Given = object> extends OpenStackServiceArgs<Checked
 export class Magnum<const Given = object> extends OpenStackService {
   constructor(name: string, args: MagnumArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Magnum", name, magnum(args), args, opts);
+  }
+
+  static install({ settings, args, opts, gatewayCa }: InstallContext<MagnumSpec>): Magnum {
+    const { managementCluster } = settings.magnum;
+    const octaviaProvider = octaviaProviderOf(settings);
+    return new Magnum("magnum", { ...args("magnum"), managementCluster, gatewayCa, octaviaProvider }, opts);
   }
 }
 
@@ -52,14 +61,14 @@ export function magnum({
   const loader = importable("internal_keystone.py");
   return {
     name: "magnum",
-    catalog: [{ type: "container-infra", name: "magnum", workload: "api", path: "/v1" }],
+    catalog: [{ type: endpoints.api.type, name: "magnum", workload: "api", path: "/v1" }],
     databases: { magnum: "database" },
     messaging: true,
     clients: ["keystone_auth"],
     workloads: {
       // It looks up the project of a new quota with keystoneclient, which would use the public URL.
       api: wsgi("internal_keystone:application", {
-        port: 9511,
+        port: endpoints.api.port,
         health: "/healthcheck",
         env: [trustee, { name: "APPLICATION", value: "magnum.api.app:build_wsgi_app" }, ...loader.env],
         volumes: loader.volumes,

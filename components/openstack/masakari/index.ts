@@ -2,11 +2,14 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { environmentName } from "../../service/configuration";
 import { consumer, type ServiceDescription, wsgi } from "../../service/description";
-import { instanceMonitor, type InstanceMonitorArgs } from "./instance-monitor";
+import type { InstallContext } from "../../service/install-context";
 import { besidePipelines } from "../../service/pipelines";
 import { environment, isRecent, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { serviceDomain, serviceProject } from "../../service/shared-config";
+import { computeOf } from "../nova/settings";
+import { endpoints, type MasakariSpec, monitorsImageOf } from "./definition";
+import { instanceMonitor, type InstanceMonitorArgs } from "./instance-monitor";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface MasakariArgs<Given = object> extends OpenStackServiceArgs<Checked<"masakari", Given>> {
@@ -19,6 +22,12 @@ export interface MasakariArgs<Given = object> extends OpenStackServiceArgs<Check
 export class Masakari<const Given = object> extends OpenStackService {
   constructor(name: string, args: MasakariArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Masakari", name, masakari(args), args, opts);
+  }
+
+  static install({ args, opts, get, ...spec }: InstallContext<MasakariSpec>): Masakari {
+    const image = monitorsImageOf(spec);
+    const monitor = image === undefined ? undefined : { image, nodes: computeOf(spec).nodes };
+    return new Masakari("masakari", { ...args("masakari"), monitor, after: get("nova").ready }, opts);
   }
 }
 
@@ -42,12 +51,12 @@ export function masakari({
   return {
     ...instances,
     name: "masakari",
-    catalog: [{ type: "instance-ha", name: "masakari", workload: "api", path: "/v1/%(project_id)s" }],
+    catalog: [{ type: endpoints.api.type, name: "masakari", workload: "api", path: "/v1/%(project_id)s" }],
     databases: { masakari: "database" },
     messaging: true,
     workloads: {
       api: {
-        ...wsgi("masakari.cmd.api:initialize_application", { port: 15868, health: "/" }),
+        ...wsgi("masakari.cmd.api:initialize_application", { port: endpoints.api.port, health: "/" }),
         ...pipelines,
         env: [...env, ...pipelines.env],
       },

@@ -1,11 +1,11 @@
 import { config } from "../../../releases/catalogue/types";
 import { environmentName } from "../../service/configuration";
 import type { ServiceDescription } from "../../service/description";
+import { environment } from "../../service/program";
+import { serviceLogin } from "../../service/shared-config";
 import type { LibvirtCompute } from "../nova/compute";
 import { readOnlySocket } from "../nova/libvirt";
 import { libvirtReader, readOnlyUri } from "../nova/libvirt-reader";
-import { environment } from "../../service/program";
-import { serviceLogin } from "../../service/shared-config";
 
 export interface InstanceMonitorArgs extends Pick<LibvirtCompute, "nodes"> {
   /** Image with masakari-monitors. */

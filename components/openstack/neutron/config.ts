@@ -1,11 +1,12 @@
 import { config } from "../../../releases/catalogue/types";
-import type { NeutronSurroundings } from "./index";
 import { authorityFile } from "../../service/internal-tls";
 import { environment } from "../../service/program";
 import { originOf } from "../../service/service-url";
 import type { Network } from "../ovn/network";
 import { ovnLogin } from "../ovn/ovn-client";
 import { openvswitchFolder } from "../ovn/ovn-values";
+import { endpoints } from "./definition";
+import type { NeutronSurroundings } from "./index";
 
 /** Those of Neutron's own that OVN does: https://docs.openstack.org/neutron/latest/ovn/gaps.html says which it does not. */
 const servicePlugins = ["ovn-router", "qos", "trunk", "segments", "port_forwarding", "log"];
@@ -23,7 +24,7 @@ export function neutronConfig(args: NeutronSurroundings) {
         core_plugin: "ml2",
         service_plugins: servicePlugins,
         bind_host: "0.0.0.0",
-        bind_port: 9696,
+        bind_port: endpoints.api.port,
         api_paste_config: `${environment}/etc/neutron/api-paste.ini`,
         api_workers: workers,
         // A pod that ends would close connections just as clients send the next request. uwsgi keeps none either way.

@@ -1,14 +1,19 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Checked, Config } from "../../../releases/catalogue/types";
-import type { Credentials } from "../../infrastructure/credentials";
+import { images } from "../../../releases/images";
 import type { Backups } from "../../backup";
+import type { Credentials } from "../../infrastructure/credentials";
+import { imageOf } from "../../service/cloud-spec";
 import type { ServiceDescription } from "../../service/description";
-import { neutronConfig } from "./config";
-import type { Network } from "../ovn/network";
-import { metadataAgent, neutronWorkloads, ovnRepair, ovnSync } from "./workloads";
-import type { Ovn } from "../ovn";
+import type { InstallContext } from "../../service/install-context";
 import { environment } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
+import { Ovn } from "../ovn";
+import type { Network } from "../ovn/network";
+import { neutronConfig } from "./config";
+import { endpoints } from "./definition";
+import { networkOf, type NeutronSpec } from "./settings";
+import { metadataAgent, neutronWorkloads, ovnRepair, ovnSync } from "./workloads";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface NeutronArgs<Given = {}> extends OpenStackServiceArgs<Checked<"neutron", Given>>, Network {
@@ -35,6 +40,34 @@ export class Neutron<const Given = {}> extends OpenStackService {
   get metadataCredentials(): Credentials {
     return this.credentials("metadata");
   }
+
+  static install(context: InstallContext<NeutronSpec>): Neutron {
+    const { settings, args, opts } = context;
+    const ovn = installOvn(context);
+    const named = settings.services.includes("designate");
+    return new Neutron("neutron", { ...args("neutron"), ...networkOf(context), named, ovn }, opts);
+  }
+}
+
+function installOvn(context: InstallContext<NeutronSpec>): Ovn {
+  const { settings, footprint, infrastructure } = context;
+  const { servers = footprint.ovn.servers, storage, patches } = settings.neutron.ovn;
+  const { ovn, openvswitch } = images(settings.imageRegistry);
+  const args = {
+    ...networkOf(context),
+    namespace: "openstack",
+    requests: footprint.requests,
+    retain: settings.retainData,
+    priorityClassName: infrastructure.priorityClassName,
+    images: { ovn, openvswitch, openstack: imageOf(settings, "neutron") },
+    servers,
+    storage: {
+      size: storage?.size ?? footprint.ovn.storage,
+      storageClass: settings.storageClass || undefined,
+    },
+    patches,
+  };
+  return new Ovn("ovn", args, infrastructure.opts);
 }
 
 const metadata = { name: "neutron-metadata", key: "password" };
@@ -52,7 +85,7 @@ export function neutron(args: NeutronSurroundings) {
   const restore = args.backups?.restoreOf("neutron");
   return {
     name: "neutron",
-    catalog: [{ type: "network", name: "neutron", workload: "api" }],
+    catalog: [{ type: endpoints.api.type, name: "neutron", workload: "api" }],
     databases: { neutron: "database" },
     messaging: true,
     clients: ["nova", "placement", ...(args.named ? ["designate"] : [])],

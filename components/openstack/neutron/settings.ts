@@ -1,5 +1,9 @@
 import { z } from "zod";
-import { interfaceName } from "../ovn/network";
+import { patches } from "../../chart/patch-settings";
+import type { CloudSpec } from "../../service/cloud-spec";
+import { nodeNetwork, serviceSettings, storage } from "../../service/settings";
+import { computeLabels, type NovaSpec } from "../nova/settings";
+import { interfaceName, type Network } from "../ovn/network";
 
 /* What genestack:neutron says of the nodes' networks: components/openstack/ovn/network.ts has the meanings. */
 
@@ -7,10 +11,6 @@ const device = z.string().regex(interfaceName, "a name of at most 15 letters, di
 
 /** 1280 bytes are IPv6's minimum for an instance, and Geneve takes 58 more. */
 const mtu = z.int().min(1338, "at least 1338").max(9216, "at most 9216");
-
-export const nodeNetwork = z.cidrv4(
-  "an IPv4 network in which every node has an address, such as 10.1.0.0/24",
-);
 
 const provider = z
   .strictObject({
@@ -49,7 +49,7 @@ const providerNetworks = z
 
 const labels = z.record(z.string().min(1), z.string());
 
-export const network = {
+const network = {
   datapath: z.enum(["system", "userspace"]).optional(),
   tunnel: z.enum(["geneve", "vxlan"]).optional(),
   tunnelNetwork: nodeNetwork.optional(),
@@ -63,3 +63,54 @@ export const network = {
     )
     .optional(),
 };
+
+export const neutronSettings = serviceSettings
+  .extend({
+    ...network,
+    ovn: z
+      .strictObject({
+        servers: z
+          .int()
+          .min(1)
+          .refine((count) => count % 2 === 1, "an odd number, for a quorum: 1, 3 or 5")
+          .optional(),
+        storage: storage.optional(),
+        patches,
+      })
+      .default({}),
+  })
+  .default({ ovn: {} });
+
+export type NeutronSpec = NovaSpec &
+  CloudSpec<
+    { neutron: z.output<typeof neutronSettings> },
+    { network: Network; ovn: { servers: number; storage: string } }
+  >;
+
+/**
+ * The nodes that run OVN's agents. Instances need them too, so with genestack:nodes they also run on the compute nodes;
+ * without it, compute nodes must carry the network labels themselves.
+ */
+export function networkNodes(spec: NeutronSpec): Pick<Network, "nodes" | "computeNodes"> {
+  const { settings, footprint } = spec;
+  const { network, compute } = settings.nodes;
+  const nodes = network.labels ?? settings.neutron.nodes ?? footprint.network.nodes;
+  const hasRoles = settings.services.includes("nova") && (network.labels ?? compute.labels) !== undefined;
+  return hasRoles ? { nodes, computeNodes: computeLabels(spec) } : { nodes };
+}
+
+/** The settings over the footprint's network. */
+export function networkOf(spec: NeutronSpec): Network {
+  const { datapath, tunnel, tunnelNetwork, mtu, providerNetworks, gateways } = spec.settings.neutron;
+  const overrides = {
+    datapath,
+    tunnel,
+    tunnelNetwork,
+    mtu,
+    providerNetworks,
+    gateways,
+    ...networkNodes(spec),
+  };
+  const set = Object.entries(overrides).filter(([, value]) => value !== undefined);
+  return { ...spec.footprint.network, ...Object.fromEntries(set) };
+}

@@ -1,12 +1,13 @@
 import { environmentName } from "../../service/configuration";
 import { type Pod, type Workload, wsgi } from "../../service/description";
-import type { NeutronSurroundings } from "./index";
 import { connectedTo } from "../../service/pod-values";
 import { environment, pythonCommand } from "../../service/program";
 import { agentNodes } from "../ovn/agent-nodes";
-import { requestsPerWorker } from "./config";
 import { ovnClient, withOvnAddresses } from "../ovn/ovn-client";
 import { identityVolume, openvswitchFolder, ovnIdentity, ovnPorts } from "../ovn/ovn-values";
+import { requestsPerWorker } from "./config";
+import { endpoints } from "./definition";
+import type { NeutronSurroundings } from "./index";
 
 const files = ["neutron.conf", "ml2_conf.ini"];
 const withFiles = files.map((file) => `--config-file=/etc/neutron/${file}`);
@@ -17,7 +18,7 @@ const withFiles = files.map((file) => `--config-file=/etc/neutron/${file}`);
  */
 export function neutronWorkloads(args: NeutronSurroundings): Record<string, Workload> {
   const common = { files, ...ovnClient(args.ovn) };
-  const port = { port: 9696, health: "/healthcheck" };
+  const port = { port: endpoints.api.port, health: "/healthcheck" };
   if (args.release < "2025.1")
     return {
       // Not uwsgi, which Neutron's OVN only works under since 2025.1 (https://launchpad.net/bugs/1912359). It has a process

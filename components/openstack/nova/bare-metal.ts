@@ -1,7 +1,7 @@
 import { type Config, config } from "../../../releases/catalogue/types";
+import { untilListening } from "../../service/await-connections";
 import { environmentName } from "../../service/configuration";
 import type { ServiceDescription } from "../../service/description";
-import { untilListening } from "../../service/await-connections";
 import { serviceLogin } from "../../service/shared-config";
 import { novaCompute } from "./compute";
 

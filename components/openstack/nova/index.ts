@@ -1,18 +1,13 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { apiPorts } from "../../../releases/services";
 import { podNames } from "../../chart/stateful-set";
-import { apiPorts } from "../../service/api-ports";
+import type { Credentials } from "../../infrastructure/credentials";
 import { untilListening } from "../../service/await-connections";
 import { environmentName } from "../../service/configuration";
 import { consumer, type Pod, type ServiceDescription, type Workload, wsgi } from "../../service/description";
+import type { InstallContext } from "../../service/install-context";
 import { keyManager, keyManagerClient } from "../../service/key-manager";
-import type { Neutron } from "../neutron";
-import { type Compute, type ComputeGroup, computeOptions, computeWorkloads, groupFiles } from "./compute";
-import { consolePorts } from "./libvirt";
-import { bareMetal } from "./bare-metal";
-import { certificates, certificatesJob, serversMove } from "./migration";
-import { fileLayout, schedulerFile } from "./program-files";
-import { reservationFilters } from "./reservations";
 import { environment, pythonCommand } from "../../service/program";
 import { seed } from "../../service/seed";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
@@ -20,6 +15,16 @@ import { serviceClean } from "../../service/service-clean";
 import { originOf } from "../../service/service-url";
 import { greenPool } from "../../service/shared-config";
 import type { EnvValues } from "../../service/values";
+import { cephKeys, fileBackends } from "../cinder/backends";
+import { backendsOf } from "../cinder/settings";
+import { bareMetal } from "./bare-metal";
+import { type Compute, type ComputeGroup, computeOptions, computeWorkloads, groupFiles } from "./compute";
+import { endpoints } from "./definition";
+import { consolePorts } from "./libvirt";
+import { certificates, certificatesJob, serversMove } from "./migration";
+import { fileLayout, schedulerFile } from "./program-files";
+import { reservationFilters } from "./reservations";
+import { computeOf, libvirtImageOf, type NovaSpec } from "./settings";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface NovaArgs<Given = {}> extends OpenStackServiceArgs<Checked<"nova", Given>> {
@@ -35,7 +40,7 @@ export interface NovaArgs<Given = {}> extends OpenStackServiceArgs<Checked<"nova
   /** Whether Blazar reserves its hosts and servers. Default: false. */
   reservations?: boolean;
   /** Its agents ask for the instances' metadata. */
-  neutron: Pick<Neutron, "metadataSecret" | "metadataCredentials">;
+  neutron: { readonly metadataSecret: string; readonly metadataCredentials: Credentials };
 }
 
 /** Nova: servers. https://docs.openstack.org/nova/latest/ */
@@ -43,6 +48,34 @@ export class Nova<const Given = {}> extends OpenStackService {
   constructor(name: string, args: NovaArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     const { metadataSecret, metadataCredentials } = args.neutron;
     super("Nova", name, nova(args), { ...args, reads: { [metadataSecret]: metadataCredentials } }, opts);
+  }
+
+  static install({ args, opts, get, ...spec }: InstallContext<NovaSpec>): Nova {
+    const { services, nova, clusterDomain } = spec.settings;
+    const backends = services.includes("cinder") ? backendsOf(spec) : {};
+    const compute = {
+      ...computeOf(spec),
+      image: libvirtImageOf(spec.settings),
+      cephKeys: cephKeys(backends),
+      fileBackends: fileBackends(backends),
+      reservedMemory: spec.footprint.reservedMemory,
+      iscsi: Object.values(backends).some(({ type }) => type === "lvm" || type === "driver"),
+      clusterDomain,
+      migrationNetwork: nova.migrationNetwork,
+    };
+    return new Nova(
+      "nova",
+      {
+        ...args("nova"),
+        compute,
+        computeGroups: nova.computeGroups,
+        console: nova.console,
+        neutron: get("neutron"),
+        bareMetal: services.includes("ironic"),
+        reservations: services.includes("blazar"),
+      },
+      opts,
+    );
   }
 }
 
@@ -73,7 +106,7 @@ const awaitPlacement = { placement: { command: untilListening("placement-api", a
 const pools = greenPool("database", "api_database");
 
 /** How users see the screens of their servers; Debian's noVNC and the original both have this page. */
-const novnc = { port: 6080, page: "vnc_lite.html" };
+const novnc = { port: endpoints.novncproxy.port, page: "vnc_lite.html" };
 
 const archive: Pod & { schedule: string } = {
   schedule: "17 3 * * *",
@@ -91,7 +124,7 @@ export type NovaSurroundings = Pick<
 > &
   Pick<NovaArgs, "compute" | "computeGroups" | "console" | "bareMetal" | "reservations"> & {
     keystone: Pick<IdentityService, "internalUrl">;
-    neutron: Pick<Neutron, "metadataSecret">;
+    neutron: Pick<NovaArgs["neutron"], "metadataSecret">;
     internalTls?: object;
   };
 
@@ -113,7 +146,7 @@ export function nova(args: NovaSurroundings) {
   const afterConductor = { dependsOn: ["StatefulSet/conductor"] };
   return {
     name: "nova",
-    catalog: [{ type: "compute", name: "nova", workload: "api", path: "/v2.1" }],
+    catalog: [{ type: endpoints.api.type, name: "nova", workload: "api", path: "/v2.1" }],
     // That of cell0 is said by its mapping alone: scripts/cells.py.
     databases: { nova_api: "api_database", nova: "database", nova_cell0: null },
     messaging: true,
@@ -123,7 +156,10 @@ export function nova(args: NovaSurroundings) {
     workloads: {
       // No StatefulSets as the ones below: they take no messages but replies, and scale with their load.
       api: {
-        ...wsgi("nova.api.openstack.compute.wsgi:init_application", { port: 8774, health: "/" }),
+        ...wsgi("nova.api.openstack.compute.wsgi:init_application", {
+          port: endpoints.api.port,
+          health: "/",
+        }),
         env: api("nova-api", ofApis),
         files: ofApis,
         dependsOn: ["StatefulSet/conductor", "StatefulSet/scheduler"],
@@ -153,6 +189,7 @@ export function nova(args: NovaSurroundings) {
       // cell0 and the cell of [database].
       "db-sync": manage("db", "sync"),
     },
+    scriptTargets: { "certificates.py": [], "flavors.py": ["database", "keystone", "own"] },
     jobOptions: { "discover-hosts": ["DEFAULT.compute_driver"] },
     ...(compute.driver === "libvirt" && serversMove(compute)
       ? { secrets: { [certificates]: "filled" }, jobs: { [certificates]: certificatesJob(compute) } }

@@ -1,18 +1,16 @@
-import { type Config, config } from "../../../releases/catalogue/types";
 import { addressAt } from "../../../lib/subnet";
+import { type Config, config } from "../../../releases/catalogue/types";
 import { environmentName } from "../../service/configuration";
 import { consumer, type Pod, type ServiceDescription, type Workload } from "../../service/description";
 import { keysRules } from "../../service/keys";
-import { openvswitchFolder } from "../ovn/ovn-values";
-import type { OctaviaSurroundings } from "./index";
 import { environment, pythonCommand } from "../../service/program";
 import { greenPool } from "../../service/shared-config";
 import { valkey } from "../../service/valkey";
 import type { EnvValues } from "../../service/values";
+import { openvswitchFolder } from "../ovn/ovn-values";
 import type { Amphora } from "./amphora-settings";
-
-/** What controllers and amphorae know each other by: scripts/amphora_certificates.py fills it. */
-export const amphoraSecret = "octavia-amphora";
+import type { OctaviaSurroundings } from "./index";
+import { amphoraSecret } from "./settings";
 
 const certificates = "/etc/amphora";
 const configFile = "/etc/octavia/octavia.conf";

@@ -1,14 +1,19 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { images } from "../../../releases/images";
 import { type ServiceDescription, wsgi } from "../../service/description";
-import { ovnClient, ovnLogin, withOvnAddresses } from "../ovn/ovn-client";
-import { amphoraProvider } from "./amphora";
-import type { Amphora } from "./amphora-settings";
-import type { Ovn } from "../ovn";
+import type { InstallContext } from "../../service/install-context";
 import { connectedTo } from "../../service/pod-values";
 import { environment } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { originOf } from "../../service/service-url";
+import { networkOf } from "../neutron/settings";
+import type { Ovn } from "../ovn";
+import { ovnClient, ovnLogin, withOvnAddresses } from "../ovn/ovn-client";
+import { amphoraProvider } from "./amphora";
+import type { Amphora } from "./amphora-settings";
+import { endpoints } from "./definition";
+import { amphoraImageOf, type OctaviaSpec } from "./settings";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface OctaviaArgs<Given = object> extends OpenStackServiceArgs<Checked<"octavia", Given>> {
@@ -22,6 +27,19 @@ export interface OctaviaArgs<Given = object> extends OpenStackServiceArgs<Checke
 export class Octavia<const Given = object> extends OpenStackService {
   constructor(name: string, args: OctaviaArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Octavia", name, octavia(args), { ...args, after: args.ovn.ready }, opts);
+  }
+
+  static install({ args, opts, get, ...spec }: InstallContext<OctaviaSpec>): Octavia {
+    const { octavia, imageRegistry } = spec.settings;
+    const amphora = octavia.amphora && {
+      ...octavia.amphora,
+      image: amphoraImageOf(spec.settings)!,
+      valkeyImage: images(imageRegistry).valkey,
+      nodes: networkOf(spec).nodes,
+    };
+    const uses = amphora && [get("glance"), get("neutron"), get("nova")];
+    const { ovn } = get<{ ovn: Ovn }>("neutron");
+    return new Octavia("octavia", { ...args("octavia"), ovn, amphora, uses }, opts);
   }
 }
 
@@ -41,10 +59,14 @@ export function octavia(args: OctaviaSurroundings) {
   const { env, volumes } = ovnClient(args.ovn);
   const amphora = args.amphora && amphoraProvider(args.amphora, args);
   // It waits for Neutron's answers.
-  const api = wsgi("octavia.api.app:setup_app", { port: 9876, threads: 2, health: "/healthcheck" });
+  const api = wsgi("octavia.api.app:setup_app", {
+    port: endpoints.api.port,
+    threads: 2,
+    health: "/healthcheck",
+  });
   return {
     name: "octavia",
-    catalog: [{ type: "load-balancer", name: "octavia", workload: "api" }],
+    catalog: [{ type: endpoints.api.type, name: "octavia", workload: "api" }],
     databases: { octavia: "database", ...amphora?.databases },
     messaging: amphora !== undefined,
     clients: ["service_auth", "neutron"],
@@ -76,6 +98,10 @@ export function octavia(args: OctaviaSurroundings) {
     migrations: {
       "db-sync": [`${environment}/bin/octavia-db-manage`, "upgrade", "head"],
       ...amphora?.migrations,
+    },
+    scriptTargets: {
+      "amphora_certificates.py": [],
+      "amphora_resources.py": ["keystone", "glance", "neutron", "nova"],
     },
     jobOptions: {},
     jobs: amphora?.jobs,

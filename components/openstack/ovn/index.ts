@@ -1,13 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
 import { HelmChart, type Patch } from "../../chart";
-import { ownChart } from "../../infrastructure/charts";
 import type { Storage } from "../../infrastructure";
+import { ownChart } from "../../infrastructure/charts";
 import { labelsOf } from "../../infrastructure/labels";
 import { filledSecret } from "../../service/filled-secret";
-import { ovnIdentity, ovnPorts, ovnValues } from "./ovn-values";
-import type { Network } from "./network";
-import { keepVolumeTemplates, sizeVolumes } from "./ovn-volumes";
 import { withProgramFolders } from "../../service/program-folders";
+import type { Network } from "./network";
+import { ovnIdentity, ovnPorts, ovnValues } from "./ovn-values";
+import { keepVolumeTemplates, sizeVolumes } from "./ovn-volumes";
 
 export interface OvnArgs extends Network {
   namespace: string;

@@ -1,5 +1,4 @@
 import { awaitConnections, ovnTarget } from "../../service/await-connections";
-import type { Ovn, OvnArgs } from "./index";
 import { programs, programText, pythonCommand } from "../../service/program";
 import {
   type PodValues,
@@ -9,6 +8,7 @@ import {
   type WorkloadValues,
 } from "../../service/values";
 import { agentNodes } from "./agent-nodes";
+import type { Ovn, OvnArgs } from "./index";
 
 /** Of each database: for clients, and for the servers among themselves. */
 export const ovnPorts = { nb: { clients: 6641, peers: 6643 }, sb: { clients: 6642, peers: 6644 } };

@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { growVolumes } from "../../infrastructure/grow-volumes";
 import { podNames } from "../../chart/stateful-set";
+import { growVolumes } from "../../infrastructure/grow-volumes";
 import type { OvnArgs } from "./index";
 
 /**

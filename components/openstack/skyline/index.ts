@@ -1,11 +1,14 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config as options } from "../../../releases/catalogue/types";
+import { skylinePages } from "../../../releases/services";
 import type { Pod, ServiceDescription } from "../../service/description";
+import type { InstallContext } from "../../service/install-context";
 import { authorityFile } from "../../service/internal-tls";
 import { environment, portBehindProxy, PROGRAMS, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { originOf, portsOf } from "../../service/service-url";
 import { serviceDomain, serviceProject } from "../../service/shared-config";
+import { endpoints } from "./definition";
 import { nginxConfiguration } from "./nginx";
 
 /** `Given` is inferred: the configuration as it is written. */
@@ -21,31 +24,17 @@ export class Skyline<const Given = {}> extends OpenStackService {
     const after = pulumi.all(args.services.map(({ ready }) => ready)).apply((all) => all.flat());
     super("Skyline", name, skyline(args), { ...args, after }, opts);
   }
+
+  static install({ args, opts, catalog }: InstallContext): Skyline {
+    return new Skyline("skyline", { ...args("skyline"), services: catalog }, opts);
+  }
 }
 
-const files = { port: 9999, root: "/var/lib/skyline/console" };
+const files = { port: endpoints.console.port, root: "/var/lib/skyline/console" };
 const apiPort = 9998;
 
 /** Of each process of the API. */
 const databaseConnections = 2;
-
-/** Service type -> Skyline's name of the service, as far as it has pages for it. */
-const names: Record<string, string> = {
-  baremetal: "ironic",
-  "block-storage": "cinder",
-  compute: "nova",
-  "container-infra": "magnum",
-  dns: "designate",
-  identity: "keystone",
-  image: "glance",
-  "instance-ha": "masakari",
-  "key-manager": "barbican",
-  "load-balancer": "octavia",
-  network: "neutron",
-  orchestration: "heat",
-  placement: "placement",
-  volumev3: "cinder",
-};
 
 /** What Skyline's own programs have beside the configuration. */
 const programs: Pick<Pod, "files" | "env" | "volumes"> = {
@@ -74,17 +63,15 @@ export function skyline({
   services: Pick<OpenStackService, "endpoints">[];
 }) {
   const secure = publicUrl.startsWith("https:");
-  const endpoints: Record<string, string> = Object.assign({}, ...services.map(({ endpoints }) => endpoints));
+  const urls: Record<string, string> = Object.assign({}, ...services.map(({ endpoints }) => endpoints));
   const deployed = Object.fromEntries(
-    Object.keys(endpoints).flatMap((type) => (names[type] ? [[type, names[type]]] : [])),
+    Object.keys(urls).flatMap((type) => (skylinePages[type] ? [[type, skylinePages[type]]] : [])),
   );
   const { service_mapping = deployed, nginx_prefix = "/api/openstack" } =
     config?.["skyline.yaml"]?.openstack ?? {};
   // The console knows which version it asks for.
   const paths = Object.entries(service_mapping).flatMap(([type, service]) =>
-    endpoints[type]
-      ? [[`${nginx_prefix}/${region.toLowerCase()}/${service}`, new URL(endpoints[type]).origin]]
-      : [],
+    urls[type] ? [[`${nginx_prefix}/${region.toLowerCase()}/${service}`, new URL(urls[type]).origin]] : [],
   );
   return {
     name: "skyline",

@@ -1,12 +1,15 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { images } from "../../../releases/images";
 import { environmentName } from "../../service/configuration";
 import { type ServiceDescription, wsgi } from "../../service/description";
+import type { InstallContext } from "../../service/install-context";
 import { databaseTls } from "../../service/internal-tls";
 import { environment, importable, PROGRAMS } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { type Valkey, valkey, type ValkeyArgs } from "../../service/valkey";
 import type { EnvValues } from "../../service/values";
+import { endpoints } from "./definition";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface ZaqarArgs<Given = object> extends OpenStackServiceArgs<Checked<"zaqar", Given>> {
@@ -18,6 +21,10 @@ export interface ZaqarArgs<Given = object> extends OpenStackServiceArgs<Checked<
 export class Zaqar<const Given = object> extends OpenStackService {
   constructor(name: string, args: ZaqarArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Zaqar", name, zaqar(args), args, opts);
+  }
+
+  static install({ settings, args, opts }: InstallContext): Zaqar {
+    return new Zaqar("zaqar", { ...args("zaqar"), valkeyImage: images(settings.imageRegistry).valkey }, opts);
   }
 }
 
@@ -47,10 +54,14 @@ export function zaqar(args: ZaqarSurroundings) {
     { name: "STORE_URL", value: storeUrl(store) },
   ];
   const program = (...command: string[]) => ["sh", `${PROGRAMS}/zaqar.sh`, ...command];
-  const api = wsgi("zaqar_api:application=", { port: 8888, health: "/", ...importable("zaqar_api.py") });
+  const api = wsgi("zaqar_api:application=", {
+    port: endpoints.api.port,
+    health: "/",
+    ...importable("zaqar_api.py"),
+  });
   return {
     name: "zaqar",
-    catalog: [{ type: "messaging", name: "zaqar", workload: "api" }],
+    catalog: [{ type: endpoints.api.type, name: "zaqar", workload: "api" }],
     databases: { zaqar: null },
     without: ["oslo.middleware"],
     trustee: "trustee",

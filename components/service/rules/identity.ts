@@ -1,6 +1,6 @@
-import { type Broken, expect, forServices, type Rule } from "./rule";
 import { havingGroup, type ServiceView } from "./cloud-view";
 import { itemsOf, optionsNamed, type Reading, textOf } from "./reading";
+import { type Broken, expect, forServices, type Rule } from "./rule";
 
 /** Expects something of all options of a name, in whatever group, of the containers that have the group. */
 function expectNamed(

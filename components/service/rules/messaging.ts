@@ -1,6 +1,6 @@
 import { type CloudView, find, type ServiceView, withContainers } from "./cloud-view";
-import { expect, forServices, type Rule } from "./rule";
 import { isHidden, isOn, itemsOf, readingOf, readings, textOf } from "./reading";
+import { expect, forServices, type Rule } from "./rule";
 import { endpointsOf } from "./url";
 
 /** The service's containers that are told where the queue is: the others never speak to it. */

@@ -1,6 +1,6 @@
 import { type CloudView, havingGroup, type ServiceView } from "./cloud-view";
-import { type Broken, expect, forServices, type Rule, wrong } from "./rule";
 import { isHidden, isOn, itemsOf, type Reading, readings, textOf } from "./reading";
+import { type Broken, expect, forServices, type Rule, wrong } from "./rule";
 
 /** The services that check tokens, with the containers that do. */
 const tokenCheckers = ({ services }: CloudView): ServiceView[] =>

@@ -2,11 +2,11 @@ import { spawn } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { cached, hashOf } from "../../../lib/cache";
 import { installPackages } from "../../../images/uv";
+import { cached, hashOf } from "../../../lib/cache";
+import { run } from "../../../lib/run";
 import { virtualises } from "../../../local/node-features";
 import { testLock } from "../locks";
-import { run } from "../../../lib/run";
 import { project } from "../preview";
 import { machineInterface } from "./network";
 

@@ -1,10 +1,10 @@
 import { join } from "node:path";
-import { cached, hashOf } from "../../../lib/cache";
 import { layerOf } from "../../../images/archive";
 import { debianImage } from "../../../images/debian-image";
 import { pythonImage } from "../../../images/definitions";
-import { testLock } from "../locks";
+import { cached, hashOf } from "../../../lib/cache";
 import { run } from "../../../lib/run";
+import { testLock } from "../locks";
 
 const lock = testLock("ironic-python-agent-9.11");
 

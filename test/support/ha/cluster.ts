@@ -1,6 +1,6 @@
+import { run } from "../../../lib/run";
 import { clusterNodes } from "../../../local/node/node";
 import { isReady } from "../../../local/node/pods";
-import { run } from "../../../lib/run";
 import { kubectl, kubectlJson, namespace } from "../cloud";
 
 /* What drills ask of the local cluster of three nodes, and do to it. */

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { project } from "../../../lib/paths";
 import { libraryTypes, serviceTypes } from "../../../local/catalogue/types";
 import { allTypes } from "../../../local/catalogue/write-types";
-import { project } from "../../../lib/paths";
 import type {
   CatalogueFile,
   Groups,

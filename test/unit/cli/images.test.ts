@@ -7,11 +7,11 @@ import { UsageError } from "../../../cli/command";
 import { debianPackages, goModules, packagesIn, pythonPackage } from "../../../cli/images/packages";
 import { afterPush } from "../../../cli/images/push";
 import { registryOf } from "../../../cli/images/registry";
-import { isLoopback, registryError } from "../../../images/skopeo";
 import { spdxDocument } from "../../../cli/images/spdx";
 import { originsOf, settingsOf } from "../../../cli/images/stack";
 import { digestsText, referencesToPin } from "../../../cli/images/update";
 import { writeArchive } from "../../../images/oci";
+import { isLoopback, registryError } from "../../../images/skopeo";
 import { run as execute } from "../../../lib/run";
 import { run } from "./run";
 

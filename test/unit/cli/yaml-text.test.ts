@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { UserError } from "../../../lib/error";
 import { parseYaml } from "../../../cli/config/yaml-text";
+import { UserError } from "../../../lib/error";
 
 /** What helm 3.20.2 prints for `{{ .Values.key }}`. */
 const printed: [text: string, byHelm: unknown, meant?: unknown][] = [

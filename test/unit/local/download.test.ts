@@ -13,7 +13,7 @@ import type { Release } from "../../../images/tools/download";
 const home = mkdtempSync(join(tmpdir(), "genestack-download-"));
 // Go's own cache stays where it is.
 process.env.GOCACHE = execFileSync("go", ["env", "GOCACHE"], { encoding: "utf8" }).trim();
-// Before local/paths is loaded.
+// Before lib/paths is loaded.
 process.env.XDG_CACHE_HOME = home;
 delete process.env.GENESTACK_FROM_SOURCE;
 after(() => rmSync(home, { recursive: true, force: true }));

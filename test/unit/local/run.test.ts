@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { attempt, interruptChildren, run } from "../../../lib/run";
 import { duration } from "../../../lib/progress";
+import { attempt, interruptChildren, run } from "../../../lib/run";
 import { changes } from "../../support/cloud";
 
 test("A command that fails is named with its last lines", async () => {

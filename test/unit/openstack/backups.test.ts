@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Cache, Database } from "../../../components/infrastructure";
 import { Backups, type BackupsArgs } from "../../../components/backup";
 import { backupValues } from "../../../components/backup/values";
+import { Cache, Database } from "../../../components/infrastructure";
 import type { PodValues } from "../../../components/service/values";
 import { record, value } from "../infrastructure/record";
 

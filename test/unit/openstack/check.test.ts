@@ -1,8 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type * as pulumi from "@pulumi/pulumi";
-import { checkGiven, objectsCheck } from "../../../components/service/check";
-import type { ServiceDescription } from "../../../components/service/description";
 import { barbican } from "../../../components/openstack/barbican";
 import { cinder } from "../../../components/openstack/cinder";
 import type { VolumeBackend } from "../../../components/openstack/cinder/backends";
@@ -13,6 +11,8 @@ import { heat } from "../../../components/openstack/heat";
 import { keystone } from "../../../components/openstack/keystone";
 import { nova } from "../../../components/openstack/nova";
 import { placement } from "../../../components/openstack/placement";
+import { checkGiven, objectsCheck } from "../../../components/service/check";
+import type { ServiceDescription } from "../../../components/service/description";
 import { serviceValues } from "../../../components/service/service-values";
 import { catalogue } from "../../../releases/catalogue/catalogue";
 import { checkRendered, type Files, findingText } from "../../../releases/catalogue/check";

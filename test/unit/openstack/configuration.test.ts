@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parse } from "yaml";
-import type { OptionType } from "../../../releases/catalogue/model";
 import {
   type Configuration,
   environmentName,
@@ -10,6 +9,7 @@ import {
   renderFile,
   renderIni,
 } from "../../../components/service/configuration";
+import type { OptionType } from "../../../releases/catalogue/model";
 
 import { attempt } from "../../../lib/run";
 

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Configuration, Groups } from "../../../components/service/configuration";
 import { glance } from "../../../components/openstack/glance";
 import { openStoreWarnings } from "../../../components/openstack/glance/egress";
 import { type ImageStore, imageStore, type ImageStores } from "../../../components/openstack/glance/stores";
+import type { Configuration, Groups } from "../../../components/service/configuration";
 
 type Args = Parameters<typeof glance>[0];
 

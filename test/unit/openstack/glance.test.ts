@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { Groups } from "../../../components/service/configuration";
 import { glance } from "../../../components/openstack/glance";
 import type { ImageStores } from "../../../components/openstack/glance/stores";
+import type { Groups } from "../../../components/service/configuration";
 import { serviceValues } from "../../../components/service/service-values";
 import { around } from "./around";
 

@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Pod } from "../../../components/service/description";
-import { keysPod } from "../../../components/service/keys";
+import { ironic } from "../../../components/openstack/ironic";
 import { keystone } from "../../../components/openstack/keystone";
+import { nova } from "../../../components/openstack/nova";
 import { ovnClient } from "../../../components/openstack/ovn/ovn-client";
+import type { Pod, ServiceDescription } from "../../../components/service/description";
+import { keysPod } from "../../../components/service/keys";
 import { pythonCommand } from "../../../components/service/program";
 import { serviceValues } from "../../../components/service/service-values";
 import type { PodValues } from "../../../components/service/values";
@@ -14,7 +16,8 @@ const identity = "keystone-api.openstack.svc:5000";
 
 /** The arguments after `bash -c SCRIPT NAME SECONDS`. */
 const targetsOf = (pod?: PodValues) => pod!.init?.["await-connections"]?.command.slice(5) ?? [];
-const job = (pod: Pod) => serviceValues(description({ jobs: { job: pod } }), around()).jobs!.job!;
+const job = (pod: Pod, { scriptTargets }: Pick<ServiceDescription, "scriptTargets"> = {}) =>
+  serviceValues(description({ jobs: { job: pod }, scriptTargets }), around()).jobs!.job!;
 
 test("a migration waits for the database but not for Keystone, and the registration the other way round", () => {
   const { jobs } = serviceValues(description({ calls: ["ironic"] }), around());
@@ -37,9 +40,12 @@ test("Keystone's Jobs wait for its API only after it has started, and key rotati
 });
 
 test("a script waits for the APIs that it calls", () => {
-  const flavors = job({ command: pythonCommand("flavors.py") });
+  const { namespace, region, publicUrl, replicas } = around();
+  const args = { namespace, region, publicUrl, replicas, keystone: around().keystone! };
+  const compute = nova({ ...args, compute: { driver: "fake" }, neutron: { metadataSecret: "metadata" } });
+  const flavors = job({ command: pythonCommand("flavors.py") }, compute);
   assert.deepEqual(targetsOf(flavors), [database, identity, "nova-api.openstack.svc:8774"]);
-  const network = job({ command: pythonCommand("provider_network.py") });
+  const network = job({ command: pythonCommand("provider_network.py") }, ironic(args));
   assert.deepEqual(targetsOf(network), [identity, "neutron-api.openstack.svc:9696"]);
   assert.deepEqual(targetsOf(job(keysPod("fill", "secret"))), []);
   assert.deepEqual(targetsOf(job({ command: ["true"], databases: [] })), []);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Configuration } from "../../../components/service/configuration";
 import { keystone } from "../../../components/openstack/keystone";
+import type { Configuration } from "../../../components/service/configuration";
 import { serviceValues } from "../../../components/service/service-values";
 import { around } from "./around";
 

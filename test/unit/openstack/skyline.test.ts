@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parse } from "yaml";
-import { serviceValues } from "../../../components/service/service-values";
 import { skyline } from "../../../components/openstack/skyline";
+import { serviceValues } from "../../../components/service/service-values";
 import { around } from "./around";
 
 const endpoints = {

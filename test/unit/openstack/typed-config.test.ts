@@ -6,7 +6,7 @@ const editor = new Editor();
 
 const head = [
   'import { Glance, type GlanceArgs, Keystone, type KeystoneArgs } from "../../components/openstack";',
-  'import type { ServiceDescription } from "../../components/openstack/description";',
+  'import type { ServiceDescription } from "../../components/service/description";',
   'import { type Config, config } from "../../releases/catalogue/types";',
   "declare const args: KeystoneArgs & GlanceArgs;",
   "declare const [count, text]: [number, string];",

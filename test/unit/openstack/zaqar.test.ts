@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { serviceValues } from "../../../components/service/service-values";
 import { zaqar } from "../../../components/openstack/zaqar";
+import { serviceValues } from "../../../components/service/service-values";
 import { around } from "./around";
 
 const surroundings = around({ release: "2025.1", proxyImage: "haproxy" });

@@ -165,8 +165,8 @@ test("Ceph is refused with this project's images, and the published ones are off
     { ...ceph, ...own },
     /glance\.stores\.ceph needs Ceph client .*published quay\.io\/airshipit\/glance:2024\.1/,
     /cinder\.backends\.rbd needs Ceph client/,
-    /cinder\.backends\.rbd needs QEMU's rbd driver .*genestack:nova\.compute\.image/,
     /cinder\.backup needs Ceph client/,
+    /cinder\.backends\.rbd needs QEMU's rbd driver .*genestack:nova\.compute\.image/,
   );
   await assertRefused({ ...own, ...fake, cinder: { backends: { rbd } } }, /needs Ceph client/);
   const gnocchi = { services: ["keystone", "gnocchi"], gnocchi: { store: { type: "ceph", ...pool } } };

@@ -5,25 +5,23 @@ import { test } from "node:test";
 import { debianImages, registry } from "../../../images/definitions";
 import { project } from "../../../lib/paths";
 import {
-  type Contents,
   type ImageName,
   ownLibvirt,
   ownOpenstack,
   publishedBuild,
-  publishedBuilds,
   publishedLibvirt,
-  type Software,
-  tableReleases,
 } from "../../../releases/image-table";
+import { type Contents, type Software, tableReleases } from "../../../releases/publishers";
+import { publishedBuilds } from "../../../releases/services";
 import { type Component, versions } from "../../../releases/versions";
 
-const names = Object.keys(publishedBuilds) as ImageName[];
+const names = Object.keys(publishedBuilds).sort() as ImageName[];
 
 test("Every default release has a published image, and no release has two", () => {
   for (const [name, release] of Object.entries(versions))
     assert.ok(publishedBuild(name as Component, release), name);
   for (const name of names) {
-    const releases = publishedBuilds[name].flatMap((build) => build.releases);
+    const releases = publishedBuilds[name]!.flatMap((build) => build.releases);
     assert.deepEqual(releases, [...new Set(releases)], name);
   }
 });
@@ -86,7 +84,7 @@ test("docs/images.md lists what the images contain", () => {
   };
   assert.deepEqual(documentedRows("image"), [
     ...names.flatMap((name) =>
-      publishedBuilds[name].flatMap((build) => contentRow(name, build.releases, build)),
+      publishedBuilds[name]!.flatMap((build) => contentRow(name, build.releases, build)),
     ),
     ...contentRow("libvirt", tableReleases, publishedLibvirt),
     ...contentRow("openstack (built here)", ownOpenstack.releases, ownOpenstack),

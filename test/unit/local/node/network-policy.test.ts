@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { policySets } from "../../../../local/node/network-policy";
 import { project } from "../../../../lib/paths";
+import { policySets } from "../../../../local/node/network-policy";
 
 test("Cleanup selects the controller's ipsets and no others", () => {
   const ours = ["KUBE-SRC-3YNVZWWGX3UQQ4VQ", "KUBE-DST-3YNVZWWGX3UQQ4VQ", "TMP-DF3XQ2ZK7ABCDEFG"];

@@ -6,9 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { parse } from "yaml";
+import { project } from "../../../../lib/paths";
 import { credentialsIn, objectsFor, objectStore, storeProcess } from "../../../../local/node/object-store";
 import { processesOf } from "../../../../local/node/process";
-import { project } from "../../../../lib/paths";
 
 const folder = mkdtempSync(join(tmpdir(), "genestack-object-store-"));
 after(() => rmSync(folder, { recursive: true }));

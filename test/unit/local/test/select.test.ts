@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { project } from "../../../../lib/paths";
+import { run } from "../../../../lib/run";
 import { allFiles, describeFile } from "../../../../local/test/files";
 import { standardSet } from "../../../../local/test/levels";
 import { byFixture, matching, ofLevels, partOf } from "../../../../local/test/select";
-import { run } from "../../../../lib/run";
 
 const files = allFiles();
 const names = (some: { name: string }[]) => some.map(({ name }) => name);

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { databaseConnections, ownDatabase } from "../../../../components/service/rules/database";
-import { notifications, ownVhost } from "../../../../components/service/rules/messaging";
 import { servicePasswords } from "../../../../components/service/rules/identity";
+import { notifications, ownVhost } from "../../../../components/service/rules/messaging";
 import { metadataSecret } from "../../../../components/service/rules/networks";
 import { checkRules, rules } from "../../../../components/service/rules/rules";
 import { serviceUsers } from "../../../../components/service/rules/tokens";

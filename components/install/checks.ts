@@ -1,0 +1,52 @@
+import type * as pulumi from "@pulumi/pulumi";
+import type { Spec } from "../../settings/footprints";
+import { allRendered } from "../chart";
+import type { Target } from "../cluster/bind";
+import { awaitDependencies } from "../cluster/dependencies";
+import { checkServices } from "../openstack";
+import { type Cluster, preflight } from "../preflight";
+import type { Infrastructure, Services } from "./services";
+
+/** A cloud's components, once its constructor has declared them all. */
+export interface Declared extends Infrastructure {
+  services: Services;
+}
+
+/** Runs the preflight checks once everything that the cloud depends on exists. Returns the cluster, if there is one. */
+export async function checkCluster(
+  name: string,
+  spec: Spec,
+  target: Promise<Target>,
+  opts: pulumi.ComponentResourceOptions,
+): Promise<Cluster | undefined> {
+  const [{ flags }, isPrepared] = await Promise.all([target, awaitDependencies(name, opts)]);
+  return preflight(spec, flags, isPrepared);
+}
+
+/** Waits until all charts are rendered and patched, and checks the rules across services. */
+export async function checkCharts(
+  { settings: { region } }: Spec,
+  declared: Promise<Declared>,
+): Promise<void> {
+  const { database, queue, cache, services } = await declared;
+  const { keystone } = services;
+  await allRendered(() =>
+    checkServices({ region, database, queue, cache, keystone, services: Object.values(services) }),
+  );
+}
+
+/**
+ * Settles when the services' objects that wait for nothing exist. Pulumi writes its whole state before and after every object,
+ * and half of it is the operators' CRDs, so these hundreds of small objects are created first.
+ */
+export async function smallObjectsCreated(
+  checked: Promise<unknown>,
+  declared: Promise<Declared>,
+): Promise<void> {
+  // The cloud itself reports a failed check.
+  const hasPassed = await checked.then(
+    () => true,
+    () => false,
+  );
+  if (hasPassed) await Promise.all(Object.values((await declared).services).map(({ prepared }) => prepared));
+}

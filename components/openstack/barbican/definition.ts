@@ -1,0 +1,16 @@
+import type { ServiceDefinition } from "../../service/definition";
+import { serviceSettings } from "../../service/settings";
+import { upstream } from "./upstream";
+
+export const endpoints = { api: { type: "key-manager", port: 9311, nodePort: 30311, host: "key-manager" } };
+
+export const barbican = {
+  name: "barbican",
+  kind: "Barbican",
+  byDefault: true,
+  requires: ["keystone"],
+  endpoints,
+  settings: serviceSettings.default({}),
+  upstream,
+  backup: { keys: ["barbican-kek"], restorableAlone: true },
+} as const satisfies ServiceDefinition;

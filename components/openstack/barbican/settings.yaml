@@ -1,0 +1,2 @@
+barbican:
+  description: Barbican, the key manager.

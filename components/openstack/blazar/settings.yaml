@@ -1,0 +1,2 @@
+blazar:
+  description: Blazar, the reservation service.

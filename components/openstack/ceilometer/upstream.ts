@@ -1,0 +1,23 @@
+import { airship, rackspace } from "../../../releases/publishers";
+import type { Upstream } from "../../service/definition";
+
+export const upstream: Upstream = {
+  packages: {
+    ceilometer: {
+      "2024.1": "22.0.1",
+      "2024.2": "23.0.2",
+      "2025.1": "24.0.2",
+      "2025.2": "25.0.0",
+      "2026.1": "26.0.0",
+    },
+  },
+  images: {
+    ceilometer: [
+      rackspace(["2025.1", "2026.1"], { has: ["libvirt-python"] }),
+      airship(["2024.1", "2024.2", "2025.2"], { lacks: ["libvirt-python"] }),
+    ],
+  },
+  files: {
+    "ceilometer.conf": { namespaces: ["ceilometer", "ceilometer-auth"] },
+  },
+};

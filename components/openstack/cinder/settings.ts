@@ -1,0 +1,63 @@
+import { z } from "zod";
+import { checkConfiguration, errorsOf, type Files, findingText } from "../../../releases/catalogue/check";
+import { versions } from "../../../releases/versions";
+import type { CloudSpec } from "../../service/cloud-spec";
+import type { Draft } from "../../service/definition";
+import { serviceSettings } from "../../service/settings";
+import { storageName } from "../../service/storage";
+import { backendGroups, undeclaredBackends, type VolumeBackend, volumeBackend } from "./backends";
+import { type VolumeBackup, volumeBackup } from "./backup";
+
+export const cinderSettings = serviceSettings
+  .extend({ backends: z.record(storageName, volumeBackend).optional(), backup: volumeBackup.optional() })
+  .default({});
+
+type Backends = Record<string, VolumeBackend>;
+
+export type CinderSpec = CloudSpec<
+  { cinder: z.output<typeof cinderSettings> },
+  { volumes: Backends; backup: VolumeBackup }
+>;
+
+export const backendsOf = ({ settings, footprint }: Draft<CinderSpec>): Backends =>
+  settings.cinder?.backends ?? footprint?.volumes ?? {};
+
+export const volumeBackupOf = ({ settings, footprint }: CinderSpec): VolumeBackup =>
+  settings.cinder.backup ?? footprint.backup;
+
+/** Whether cinder-backup runs. */
+export const hasVolumeBackups = (spec: CinderSpec): boolean =>
+  spec.settings.services.includes("cinder") && volumeBackupOf(spec).type !== "none";
+
+export function backendOptions(draft: Draft<CinderSpec>): Files {
+  const backends = backendsOf(draft);
+  return {
+    "cinder.conf": { DEFAULT: { enabled_backends: Object.keys(backends) }, ...backendGroups(backends) },
+  };
+}
+
+/** Mistakes in the options of backends of type `driver`. */
+export function wrongDriverOptions(draft: Draft<CinderSpec>): string[] {
+  const release = draft.settings.cinder?.release ?? versions.cinder;
+  const defaults = backendOptions(draft);
+  return Object.entries(backendsOf(draft)).flatMap(([name, backend]) => {
+    if (backend.type !== "driver") return [];
+    const config = { "cinder.conf": { [name]: backend.options } };
+    return errorsOf(checkConfiguration({ service: "cinder", release, config, defaults })).map((finding) => {
+      // Only findings about secrets have one.
+      const remedy =
+        finding.remedy &&
+        "store it in a Secret, set secret to its name, and list the option in secretOptions";
+      return `genestack:cinder.backends.${name}.options: ${findingText({ ...finding, remedy })}`;
+    });
+  });
+}
+
+/** Backends that are enabled in the options, but missing from `backends`. */
+export function wrongBackends(draft: Draft<CinderSpec>): string[] {
+  const { config, unchecked } = draft.settings.cinder ?? {};
+  return Object.entries({ config, unchecked }).flatMap(([key, files]) => {
+    const wrong = undeclaredBackends(files, backendsOf(draft));
+    return wrong ? [`genestack:cinder.${key}: ${wrong}`] : [];
+  });
+}

@@ -1,0 +1,21 @@
+import { z } from "zod";
+import type { CloudSpec } from "../../service/cloud-spec";
+import type { ServiceDefinition } from "../../service/definition";
+import { serviceSettings } from "../../service/settings";
+import { prices } from "./prices";
+import { upstream } from "./upstream";
+
+export const endpoints = { api: { type: "rating", port: 8889, nodePort: 30889, host: "rating" } };
+
+const settings = serviceSettings.extend({ prices: prices.optional() }).default({});
+
+export type CloudkittySpec = CloudSpec<{ cloudkitty: z.output<typeof settings> }>;
+
+export const cloudkitty = {
+  name: "cloudkitty",
+  kind: "Cloudkitty",
+  requires: ["keystone", "ceilometer", "gnocchi"],
+  endpoints,
+  settings,
+  upstream,
+} as const satisfies ServiceDefinition<CloudkittySpec>;

@@ -1,0 +1,14 @@
+import type { ServiceDefinition } from "../../service/definition";
+import { serviceSettings } from "../../service/settings";
+import { upstream } from "./upstream";
+
+export const endpoints = { api: { type: "backup", port: 9090, nodePort: 30090, host: "backup" } };
+
+export const freezer = {
+  name: "freezer",
+  kind: "Freezer",
+  requires: ["keystone"],
+  endpoints,
+  settings: serviceSettings.default({}),
+  upstream,
+} as const satisfies ServiceDefinition;

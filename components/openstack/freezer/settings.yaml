@@ -1,0 +1,2 @@
+freezer:
+  description: Freezer, the backup service.

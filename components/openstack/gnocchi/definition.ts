@@ -1,0 +1,28 @@
+import { z } from "zod";
+import type { CloudSpec } from "../../service/cloud-spec";
+import type { ServiceDefinition } from "../../service/definition";
+import { storeNeeds } from "../../service/needs";
+import { serviceSettings, sharedStorage } from "../../service/settings";
+import { measureStore } from "./stores";
+import { upstream } from "./upstream";
+
+export const endpoints = { api: { type: "metric", port: 8041, nodePort: 30041, host: "metric" } };
+
+const settings = serviceSettings
+  .extend({
+    storage: sharedStorage.optional(),
+    store: measureStore.optional(),
+  })
+  .default({});
+
+export type GnocchiSpec = CloudSpec<{ gnocchi: z.output<typeof settings> }>;
+
+export const gnocchi = {
+  name: "gnocchi",
+  kind: "Gnocchi",
+  requires: ["keystone"],
+  endpoints,
+  settings,
+  upstream,
+  imageNeeds: ({ settings }) => storeNeeds("gnocchi.store", "gnocchi", settings.gnocchi.store?.type),
+} as const satisfies ServiceDefinition<GnocchiSpec>;

@@ -1,0 +1,35 @@
+import { rackspace, tableReleases } from "../../../releases/publishers";
+import type { Upstream } from "../../service/definition";
+
+export const upstream: Upstream = {
+  packages: {
+    // Gnocchi is released independently: these versions were current with each release.
+    gnocchi: {
+      "2024.1": "4.6.4",
+      "2024.2": "4.6.4",
+      "2025.1": "4.6.5",
+      "2025.2": "4.7.0",
+      "2026.1": "4.7.1",
+    },
+  },
+  images: {
+    // Gnocchi is released independently, and works with any OpenStack release.
+    gnocchi: [
+      rackspace(tableReleases, {
+        tag: "4.7-latest",
+        has: ["Ceph client", "cryptography"],
+        lacks: ["boto3"],
+        // Installed for Debian's Python 3.11, while Gnocchi runs on 3.12.
+        unconfirmed: ["python-memcached"],
+      }),
+    ],
+  },
+  files: {
+    "gnocchi.conf": { namespaces: ["gnocchi"] },
+  },
+  tempest: {
+    plugin: "telemetry-tempest-plugin==2.5.0",
+    available: "gnocchi",
+    tests: /^telemetry_tempest_plugin\.scenario\.test_gnocchi\./,
+  },
+};

@@ -1,0 +1,25 @@
+import { z } from "zod";
+import type { CloudSpec } from "../../service/cloud-spec";
+import type { ServiceDefinition } from "../../service/definition";
+import { serviceSettings, webServers } from "../../service/settings";
+import { upstream } from "./upstream";
+
+export const endpoints = {
+  api: { type: "orchestration", port: 8004, nodePort: 30004, host: "orchestration" },
+  cfn: { type: "cloudformation", port: 8000, nodePort: 30000, host: "cloudformation" },
+};
+
+const settings = serviceSettings.extend({ webServers }).default({});
+
+export type HeatSpec = CloudSpec<{ heat: z.output<typeof settings> }>;
+
+export const heat = {
+  name: "heat",
+  kind: "Heat",
+  byDefault: true,
+  requires: ["keystone"],
+  endpoints,
+  settings,
+  upstream,
+  backup: { keys: ["heat-encryption"], restorableAlone: true },
+} as const satisfies ServiceDefinition<HeatSpec>;

@@ -1,0 +1,2 @@
+heat:
+  description: Heat, the orchestration service.

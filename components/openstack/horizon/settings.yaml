@@ -1,0 +1,2 @@
+horizon:
+  description: Horizon, the dashboard.

@@ -1,0 +1,33 @@
+import { textOptions } from "../../../releases/catalogue/option-types";
+import { airship, tableReleases } from "../../../releases/publishers";
+import type { Upstream } from "../../service/definition";
+
+export const upstream: Upstream = {
+  packages: {
+    keystone: {
+      "2024.1": "25.0.0",
+      "2024.2": "26.1.1",
+      "2025.1": "27.0.2",
+      "2025.2": "28.0.2",
+      "2026.1": "29.0.2",
+    },
+  },
+  images: {
+    keystone: [airship(tableReleases)],
+  },
+  files: {
+    "keystone.conf": {
+      namespaces: ["keystone"],
+      namings: [
+        // keystone/federation/utils.py: a protocol is also a method of authentication
+        {
+          family: "protocol",
+          list: ["auth", "methods"],
+          options: textOptions("remote_id_attribute"),
+        },
+      ],
+    },
+  },
+  skylinePages: true,
+  tempest: { plugin: "keystone-tempest-plugin==0.18.0" },
+};

@@ -1,0 +1,42 @@
+import { sessionOptions } from "../../../releases/catalogue/keystoneauth";
+import { flag, text } from "../../../releases/catalogue/option-types";
+import { airship, rackspace, yearly } from "../../../releases/publishers";
+import type { Upstream } from "../../service/definition";
+
+export const upstream: Upstream = {
+  packages: {
+    magnum: {
+      "2024.1": "18.0.1",
+      "2024.2": "19.0.1",
+      "2025.1": "20.0.2",
+      "2025.2": "21.0.1",
+      "2026.1": "22.0.0",
+    },
+    "magnum-capi-helm": { "2024.1": "1.2.1", "2025.1": "1.2.1" },
+    "magnum-ui": { "2024.1": "14.0.0", "2025.1": "16.0.0" },
+  },
+  images: {
+    magnum: [
+      rackspace(yearly, { has: ["magnum-capi-helm"] }),
+      airship(["2024.2", "2025.2"], { lacks: ["magnum-capi-helm"] }),
+    ],
+  },
+  files: {
+    "magnum.conf": {
+      namespaces: ["magnum.conf"],
+      unlisted: {
+        // magnum/conf/cinder.py
+        cinder_client: { ca_file: text(), cert_file: text(), key_file: text(), insecure: flag(false) },
+        // magnum/conf/keystone.py
+        keystone_auth: sessionOptions,
+      },
+    },
+  },
+  heatResources: true,
+  skylinePages: true,
+  tempest: {
+    plugin: "magnum-tempest-plugin==2.7.0",
+    available: "magnum",
+    tests: /^magnum_tempest_plugin\.tests\.api\.v1\.test_/,
+  },
+};

@@ -1,0 +1,37 @@
+import { z } from "zod";
+import { monitorsImage, pinned } from "../../../releases/images";
+import { type CloudSpec, releaseOf } from "../../service/cloud-spec";
+import type { ServiceDefinition } from "../../service/definition";
+import { serviceSettings } from "../../service/settings";
+import { type NovaSpec, runsLibvirt } from "../nova/settings";
+import { upstream } from "./upstream";
+
+export const endpoints = { api: { type: "instance-ha", port: 15868, nodePort: 30868, host: "instance-ha" } };
+
+const settings = serviceSettings.extend({ monitorsImage: z.string().min(1).optional() }).default({});
+
+export type MasakariSpec = NovaSpec & CloudSpec<{ masakari: z.output<typeof settings> }>;
+
+/** The image of the instance monitor. Undefined if none runs. */
+export function monitorsImageOf(spec: MasakariSpec): string | undefined {
+  const { services, masakari, imageRegistry } = spec.settings;
+  if (!services.includes("masakari") || !runsLibvirt(spec)) return undefined;
+  return masakari.monitorsImage === undefined
+    ? monitorsImage(releaseOf(spec.settings, "masakari"), imageRegistry)
+    : pinned(masakari.monitorsImage);
+}
+
+export const masakari = {
+  name: "masakari",
+  kind: "Masakari",
+  requires: ["keystone", "nova"],
+  endpoints,
+  settings,
+  upstream,
+  backup: { restorableAlone: true },
+  agentRoles: { masakari: ["compute"] },
+  images: (spec) => {
+    const monitors = monitorsImageOf(spec);
+    return monitors ? [monitors] : [];
+  },
+} as const satisfies ServiceDefinition<MasakariSpec>;

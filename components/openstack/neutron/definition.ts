@@ -1,0 +1,38 @@
+import { images } from "../../../releases/images";
+import type { ServiceDefinition } from "../../service/definition";
+import type { NodeNeed } from "../../service/needs";
+import type { Network } from "../ovn/network";
+import { networkOf, neutronSettings, type NeutronSpec } from "./settings";
+import { upstream } from "./upstream";
+
+export const endpoints = { api: { type: "network", port: 9696, nodePort: 30696, host: "network" } };
+
+const datapathNeeds: Record<Network["datapath"], NodeNeed> = {
+  system: {
+    feature: "kernel module openvswitch",
+    setting: "genestack:neutron.datapath: system",
+    remedy: "set datapath: userspace under genestack:neutron, or install the kernel modules",
+  },
+  userspace: {
+    feature: "/dev/net/tun",
+    setting: "genestack:neutron.datapath: userspace",
+    remedy: "modprobe tun",
+  },
+};
+
+export const neutron = {
+  name: "neutron",
+  kind: "Neutron",
+  byDefault: true,
+  requires: ["keystone"],
+  endpoints,
+  settings: neutronSettings,
+  upstream,
+  backup: { disposable: ["ovn-tls"] },
+  agentRoles: { neutron: ["network", "compute"], ovn: ["network", "compute"] },
+  images: ({ settings }) => {
+    const { ovn, openvswitch } = images(settings.imageRegistry);
+    return [ovn, openvswitch];
+  },
+  nodeNeeds: (spec) => [datapathNeeds[networkOf(spec).datapath]],
+} as const satisfies ServiceDefinition<NeutronSpec>;

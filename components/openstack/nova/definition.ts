@@ -1,0 +1,33 @@
+import type { ServiceDefinition } from "../../service/definition";
+import { imageNeeds, nodeNeeds } from "./needs";
+import {
+  checkVolumes,
+  libvirtImageOf,
+  novaSettings,
+  type NovaSpec,
+  runsLibvirt,
+  wrongGroupOptions,
+} from "./settings";
+import { upstream } from "./upstream";
+
+export const endpoints = {
+  api: { type: "compute", port: 8774, nodePort: 30774, host: "compute" },
+  novncproxy: { port: 6080, nodePort: 30680, host: "novnc" },
+};
+
+export const nova = {
+  name: "nova",
+  kind: "Nova",
+  byDefault: true,
+  requires: ["keystone", "glance", "placement", "neutron"],
+  endpoints,
+  settings: novaSettings,
+  upstream,
+  backup: { disposable: ["nova-limits", "nova-node-certificates"] },
+  agentRoles: { nova: ["compute"] },
+  wrongOptions: wrongGroupOptions,
+  check: checkVolumes,
+  images: (spec) => (runsLibvirt(spec) ? [libvirtImageOf(spec.settings)] : []),
+  imageNeeds,
+  nodeNeeds,
+} as const satisfies ServiceDefinition<NovaSpec>;

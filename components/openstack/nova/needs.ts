@@ -1,0 +1,59 @@
+import { releaseOf } from "../../service/cloud-spec";
+import type { Configuration } from "../../service/configuration";
+import { type ImageNeed, need, type NodeNeed } from "../../service/needs";
+import { backendsOf } from "../cinder/settings";
+import { computeOf, type NovaSpec, runsLibvirt } from "./settings";
+
+export const imageNeeds = (spec: NovaSpec): ImageNeed[] =>
+  runsLibvirt(spec) ? [...volumeNeeds(spec), ...optionNeeds(spec)] : [];
+
+function volumeNeeds(spec: NovaSpec): ImageNeed[] {
+  if (!spec.settings.services.includes("cinder")) return [];
+  return Object.entries(backendsOf(spec))
+    .filter(([, { type }]) => type === "rbd")
+    .map(([name]) => need(`cinder.backends.${name}`, "libvirt", "QEMU's rbd driver", "attaching volumes"));
+}
+
+function optionNeeds({ settings }: NovaSpec): ImageNeed[] {
+  const { config, unchecked, computeGroups = {} } = settings.nova;
+  const configurations: [string, Configuration | undefined][] = [
+    ["config", config],
+    ["unchecked", unchecked],
+    ...Object.entries(computeGroups).map(([name, group]): [string, Configuration | undefined] => [
+      `computeGroups.${name}.config`,
+      group.config,
+    ]),
+  ];
+  // Nova 2024.1 looks for swtpm on its own PATH; later releases ask libvirt.
+  const swtpmImages: ImageNeed["image"][] =
+    releaseOf(settings, "nova") <= "2024.1" ? ["libvirt", "nova"] : ["libvirt"];
+  return configurations.flatMap(([key, configuration]) => {
+    const { swtpm_enabled: swtpm, images_type: disks } = configuration?.["nova.conf"]?.libvirt ?? {};
+    const setting = (option: string): string => `nova.${key} [libvirt] ${option}`;
+    const hasTpm = typeof swtpm !== "object" && /^(true|1|on|yes)$/i.test(String(swtpm));
+    return [
+      ...(hasTpm
+        ? swtpmImages.map((image) => need(setting("swtpm_enabled"), image, "swtpm", "emulated TPMs"))
+        : []),
+      ...(disks === "rbd"
+        ? [
+            need(setting("images_type"), "nova", "Ceph client", "instance disks in Ceph"),
+            need(setting("images_type"), "libvirt", "QEMU's rbd driver", "instance disks in Ceph"),
+          ]
+        : []),
+    ];
+  });
+}
+
+export function nodeNeeds(spec: NovaSpec): NodeNeed[] {
+  const compute = computeOf(spec);
+  if (compute.driver === "fake") return [];
+  return (compute.virtType ?? "kvm") === "kvm" ? [kvm] : [];
+}
+
+const kvm: NodeNeed = {
+  feature: "/dev/kvm",
+  setting: "genestack:nova.compute: { driver: libvirt, virtType: kvm }",
+  remedy:
+    "enable hardware virtualization in the firmware, or set virtType: qemu, which is slow, under genestack:nova.compute",
+};

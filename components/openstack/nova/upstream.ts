@@ -1,0 +1,48 @@
+import { airship, tableReleases } from "../../../releases/publishers";
+import type { Upstream } from "../../service/definition";
+
+export const upstream: Upstream = {
+  packages: {
+    nova: {
+      "2024.1": "29.4.0",
+      "2024.2": "30.3.0",
+      "2025.1": "31.3.1",
+      "2025.2": "32.2.1",
+      "2026.1": "33.0.2",
+    },
+  },
+  images: {
+    nova: [airship(tableReleases, { has: ["Ceph client"], lacks: ["swtpm"] })],
+  },
+  files: {
+    "nova.conf": {
+      namespaces: ["nova.conf"],
+      // nova/privsep/__init__.py, and those of os_brick, vif_plug_ovs and vif_plug_linux_bridge
+      privsep: [
+        "nova_sys_admin",
+        "privsep_osbrick",
+        "vif_plug_ovs_privileged",
+        "vif_plug_linux_bridge_privileged",
+      ],
+      namings: [
+        // nova/conf/devices.py
+        {
+          family: "mdev",
+          list: ["devices", "enabled_mdev_types"],
+          prefix: "mdev_",
+          formerPrefix: "vgpu_",
+        },
+        // nova/conf/neutron.py
+        {
+          family: "physnet",
+          list: ["neutron", "physnets"],
+          prefix: "neutron_physnet_",
+          always: { neutron_tunnel: null },
+          options: { numa_nodes: { type: "list", items: { type: "integer" } } },
+        },
+      ],
+    },
+  },
+  heatResources: true,
+  skylinePages: true,
+};

@@ -1,0 +1,20 @@
+octavia:
+  description: Octavia, the load balancing service.
+octavia.amphora:
+  description: Enables amphora load balancers, which support HTTP and TLS, besides OVN's.
+octavia.amphora.image:
+  description: Container image with the amphora disk at /disk.qcow2, and cp.
+  default: The one in `imageRegistry`
+  example: registry.example.org/cloud/amphora:1
+octavia.amphora.subnet:
+  description: Subnet of the management network. It must not overlap the cluster's pods, Services or nodes.
+  example: 172.28.0.0/20
+octavia.amphora.flavor.vcpus:
+  description: vCPUs of each amphora.
+  example: 2
+octavia.amphora.flavor.ram:
+  description: Its RAM, in MiB.
+  example: 2048
+octavia.amphora.flavor.disk:
+  description: Its disk, in GiB.
+  example: 5

@@ -1,0 +1,47 @@
+import { adapterOptions } from "../../../releases/catalogue/keystoneauth";
+import { text } from "../../../releases/catalogue/option-types";
+import { rackspace, yearly } from "../../../releases/publishers";
+import type { Upstream } from "../../service/definition";
+
+export const upstream: Upstream = {
+  packages: {
+    octavia: {
+      "2024.1": "14.0.2",
+      "2024.2": "15.1.0",
+      "2025.1": "16.0.1",
+      "2025.2": "17.0.0",
+      "2026.1": "18.0.0",
+    },
+    "octavia-dashboard": { "2024.1": "13.0.1", "2025.1": "15.0.1" },
+    "ovn-octavia-provider": {
+      "2024.1": "6.0.1",
+      "2024.2": "7.0.1",
+      "2025.1": "8.1.0",
+      "2025.2": "9.0.0",
+      "2026.1": "10.0.0",
+    },
+  },
+  images: {
+    octavia: [rackspace(yearly)],
+  },
+  files: {
+    "octavia.conf": {
+      namespaces: ["octavia", "octavia.api.drivers.ovn"],
+      // octavia/common/config.py
+      listedSince: { neutron: "2025.2" },
+      unlisted: {
+        // octavia/certificates/common/local.py
+        certificates: { storage_path: text() },
+        // octavia/common/config.py
+        service_auth: adapterOptions,
+      },
+    },
+  },
+  heatResources: true,
+  skylinePages: true,
+  tempest: {
+    plugin: "octavia-tempest-plugin==3.0.0",
+    available: "load_balancer",
+    tests: /^octavia_tempest_plugin\.tests\.api\./,
+  },
+};

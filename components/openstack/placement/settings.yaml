@@ -1,0 +1,2 @@
+placement:
+  description: Placement, the resource inventory.

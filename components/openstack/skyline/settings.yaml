@@ -1,0 +1,2 @@
+skyline:
+  description: Skyline, the alternative dashboard.

@@ -1,0 +1,14 @@
+import { airship, rackspace } from "../../../releases/publishers";
+import type { Upstream } from "../../service/definition";
+
+export const upstream: Upstream = {
+  packages: {
+    "skyline-apiserver": { "2024.2": "5.0.0", "2025.1": "6.0.1", "2025.2": "7.0.0", "2026.1": "8.0.0" },
+    "skyline-console": { "2024.2": "5.0.1" },
+  },
+  // Its library versions conflict with those of the other services.
+  ownLock: true,
+  images: {
+    skyline: [rackspace(["2024.2", "2025.1", "2026.1"]), airship(["2025.2"])],
+  },
+};

@@ -1,0 +1,2 @@
+zaqar:
+  description: Zaqar, the messaging service.

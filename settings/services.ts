@@ -1,0 +1,10 @@
+import { definitions } from "../components/openstack/definitions";
+import type { ServiceDefinition } from "../components/service/definition";
+import type { Spec } from "./footprints";
+import type { Settings } from "./schema";
+
+/** All services, in install order. The type makes the compiler check that the settings have what each one reads. */
+export const services: readonly ServiceDefinition<Spec>[] = definitions;
+
+export const installedServices = (settings: Pick<Settings, "services">): ServiceDefinition<Spec>[] =>
+  services.filter(({ name }) => settings.services.includes(name));

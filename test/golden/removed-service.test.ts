@@ -1,0 +1,76 @@
+import assert from "node:assert/strict";
+import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { parse, stringify } from "yaml";
+import { project } from "../../lib/paths";
+import { run } from "../../lib/run";
+import { serviceNames } from "../../settings/schema";
+import { everything, objectsOf, previewSteps, type Step } from "../support/preview";
+import { inSandbox } from "../support/sandbox";
+
+const removed = ["blazar", "freezer", "zaqar"];
+const lists = [
+  "components/openstack/definitions.ts",
+  "components/openstack/index.ts",
+  "releases/versions.ts",
+];
+const source = ["index.ts", "cli", "components", "images", "lib", "local", "policy", "releases", "settings"];
+
+/** Generated files, lock files, and scripts, whose comments cannot change without restarting pods. */
+const notChecked = [
+  "releases/catalogue/data",
+  "releases/catalogue/types",
+  "*.json",
+  "images/requirements",
+  "*/scripts/*",
+];
+
+for (const service of removed)
+  test(`Outside its folder, only the lists name ${service}`, async () => {
+    const excluded = [
+      ...notChecked,
+      `components/openstack/${service}`,
+      ...(service === "blazar" ? ["components/openstack/nova"] : []),
+    ];
+    const paths = [...source, ...excluded.map((path) => `:!${path}`)];
+    const found = await run(
+      "git",
+      ["grep", "--ignore-case", "--files-with-matches", service, "--", ...paths],
+      { cwd: project },
+    );
+    assert.deepEqual(found.trim().split("\n"), lists);
+  });
+
+test("Without their folders and lines, the source compiles and the other services render as before", async () => {
+  const overlay = {
+    ...everything,
+    "genestack:services": serviceNames.filter((name) => !removed.includes(name)),
+  };
+  const { config } = parse(readFileSync(join(project, "Pulumi.base.yaml"), "utf8"));
+  const files = { "Pulumi.base.yaml": stringify({ config: { ...config, ...overlay } }) };
+  const after = await inSandbox("base", { files }, async ({ folder, pulumi }) => {
+    for (const path of source) cpSync(join(project, path), join(folder, path), { recursive: true });
+    symlinkSync(join(project, "charts"), join(folder, "charts"));
+    for (const service of removed) rmSync(join(folder, "components/openstack", service), { recursive: true });
+    const lines = new RegExp(`^.*\\b(${removed.join("|")})\\b.*\\n`, "gm");
+    for (const list of lists)
+      writeFileSync(join(folder, list), readFileSync(join(project, list), "utf8").replace(lines, ""));
+    const check = {
+      extends: "./tsconfig.json",
+      compilerOptions: { incremental: false, tsBuildInfoFile: null },
+      include: source,
+    };
+    writeFileSync(join(folder, "check.json"), JSON.stringify(check));
+    await run("npx", ["tsc", "--project", "check.json"], { cwd: folder });
+    const { code, stdout, stderr } = await pulumi("preview", "--json");
+    assert.equal(code, 0, stdout + stderr);
+    return (JSON.parse(stdout) as { steps: Step[] }).steps;
+  });
+  const byUrn = (steps: Step[]) =>
+    new Map(objectsOf(steps).map(({ urn, object }) => [urn, JSON.stringify(object)]));
+  const [old, now] = [byUrn(await previewSteps("base", overlay)), byUrn(after)];
+  const changed = [...new Set([...old.keys(), ...now.keys()])].filter((urn) => old.get(urn) !== now.get(urn));
+  assert.ok(old.size > 900);
+  assert.deepEqual(changed, []);
+});
