@@ -1,5 +1,6 @@
 import { duration } from "../lib/progress";
 import { alignedTable } from "../lib/table";
+import { exitCodes, type JsonOption } from "./command";
 
 /* Results go to stdout; progress, warnings and errors go to stderr. */
 
@@ -34,6 +35,21 @@ export async function withProgress<T>(title: string, work: () => Promise<T>): Pr
     clearTimeout(first);
     clearInterval(later);
   }
+}
+
+/**
+ * Runs a command that describes its steps. With --json, these go to stderr, and its result to stdout.
+ *
+ * @param work returns nothing if the user declined
+ */
+export async function withResult(
+  { json }: JsonOption,
+  work: () => Promise<object | undefined>,
+): Promise<number> {
+  const result = await (json ? withLogOnStderr(work) : work());
+  if (!result) return exitCodes.failure.code;
+  if (json) printJson(result);
+  return exitCodes.success.code;
 }
 
 /** For the steps of `make up`, which report their progress on stdout. */

@@ -14,8 +14,8 @@ export interface RunOptions {
   input?: string;
   /** Seconds until the command is killed; none by default. */
   timeout?: number;
-  /** Show the output on the terminal as well. */
-  inherit?: boolean;
+  /** Show the output on the terminal as well; "stderr" shows all of it there. */
+  inherit?: boolean | "stderr";
   /** Is given each line of the standard output as it comes. */
   line?: (text: string) => void;
   /** Whether `interruptChildren` lets the command finish what it has begun. */
@@ -61,7 +61,7 @@ export function attempt(command: string, args: string[], options: RunOptions = {
       child[stream].setEncoding("utf8").on("data", (chunk: string) => {
         text[stream] += chunk;
         if (log !== undefined) append(log, chunk);
-        if (options.inherit) process[stream].write(chunk);
+        if (options.inherit) process[options.inherit === "stderr" ? "stderr" : stream].write(chunk);
       });
     if (options.line) createInterface({ input: child.stdout }).on("line", options.line);
     child.stdin.on("error", () => undefined).end(options.input ?? "");

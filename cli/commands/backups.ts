@@ -26,6 +26,7 @@ export function addBackupCommands(program: CliCommand): void {
     .yesOption()
     .option("--allow-changes", "Also apply pending changes that the restore did not cause")
     .option("--drill", "Only test the newest backup, by loading it into a temporary MariaDB")
+    .jsonOption()
     .runs(async () => (await import("../restore/run")).runRestore);
 
   program
@@ -40,6 +41,7 @@ export function addBackupCommands(program: CliCommand): void {
     .stackOption()
     .yesOption()
     .option("--allow-changes", "Also apply pending changes that the rollback did not cause")
+    .jsonOption()
     .runs(async () => (await import("../rollback/run")).runRollback);
 
   program

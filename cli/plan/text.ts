@@ -7,11 +7,16 @@ import type { Restart } from "./restarts";
 /** In this order, the weightiest first; a part without lines is left out. */
 export function textOf(stack: string, found: Consequences, markdown = false): string {
   const kept = found.lost.length === 0 ? "; its data is kept" : "";
-  const parts: [title: string, lines: string[]][] = [
-    ["Data to delete", found.lost.map((what) => `${what}. To keep it: \`genestack:retainData: true\``)],
+  const parts: [title: string, lines: string[], color?: "red"][] = [
+    [
+      "Data to delete",
+      found.lost.map((what) => `${what}. To keep it: \`genestack:retainData: true\``),
+      "red",
+    ],
     [
       "Services to remove",
       found.removed.map((name) => `${name}, including its service catalog entries${kept}`),
+      "red",
     ],
     ["Services to add", found.added],
     ["Database migrations, after a backup", found.migrations.map(migration)],
@@ -31,14 +36,12 @@ export function textOf(stack: string, found: Consequences, markdown = false): st
     title +
     shown
       .map(
-        ([name, lines]) =>
-          `${markdown ? `**${name}**` : paint(isDestructive(name) ? "red" : "bold", name)}\n${lines.map((line) => `- ${markdown ? escaped(line) : line}`).join("\n")}`,
+        ([name, lines, color]) =>
+          `${markdown ? `**${name}**` : paint(color ?? "bold", name)}\n${lines.map((line) => `- ${markdown ? escaped(line) : line}`).join("\n")}`,
       )
       .join("\n\n")
   );
 }
-
-const isDestructive = (title: string): boolean => /to (delete|remove)$/.test(title);
 
 /** Some values of `--json` keep older names, on which scripts may rely. */
 const labels: Record<string, string> = {

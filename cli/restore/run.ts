@@ -5,7 +5,7 @@ import { textOf } from "../backup";
 import { UsageError } from "../command";
 import { settingsOf } from "../images/stack";
 import type { CronJob } from "../jobs";
-import { withProgress } from "../output";
+import { withProgress, withResult } from "../output";
 import { findSchedule, lossSince, noBackups, restorePoints, tryRestorePoint } from "../restore-points";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
@@ -24,8 +24,18 @@ interface RestoreOptions extends UpdateOptions {
   drill?: boolean;
 }
 
-export async function runRestore(asked: string | undefined, options: RestoreOptions): Promise<number> {
-  if (options.drill) return drill(asked);
+interface Restored {
+  stack: string;
+  /** A backup's name or a point in time. On an empty cluster it may be `latest`. */
+  point: string;
+  /** Null for all. */
+  services: string[] | null;
+}
+
+export const runRestore = (asked: string | undefined, options: RestoreOptions): Promise<number> =>
+  withResult(options, () => (options.drill ? drill(asked) : restore(asked, options)));
+
+async function restore(asked: string | undefined, options: RestoreOptions): Promise<Restored | undefined> {
   if (asked === undefined || !pointName.test(asked))
     throw new UsageError(
       asked === undefined ? "no backup is named" : `"${asked}" is not the name of a backup`,
@@ -43,7 +53,7 @@ export async function runRestore(asked: string | undefined, options: RestoreOpti
   const needsUpdate = allowChanges || !isDeployed(target) || undoneServices(target, request)?.length !== 0;
   const templates = needsUpdate || !schedule ? undefined : await findTemplates(schedule);
   if (templates) {
-    if (!yes && !(await confirmChange("Restore", target))) return 1;
+    if (!yes && !(await confirmChange("Restore", target))) return undefined;
     await restoreDirectly(templates, restoreNow(request));
   } else {
     const change = {
@@ -51,19 +61,20 @@ export async function runRestore(asked: string | undefined, options: RestoreOpti
       edit: (file: string) => withRestore(file, target, request),
       baseline: allowChanges ? undefined : baselineOf(target),
     };
-    if (!(await applyChange(target, change, yes))) return 1;
+    if (!(await applyChange(target, change, options))) return undefined;
   }
   await reconcile(services);
-  return 0;
+  return { stack: target.stack, point: request.point, services: services ?? null };
 }
 
-async function drill(asked = "latest"): Promise<number> {
+async function drill(asked = "latest"): Promise<{ output: string }> {
   if (asked !== "latest")
     throw new UsageError("--drill can only test the newest backup", { remedy: "genestack restore --drill" });
   const schedule = await findSchedule("drill");
   if (!schedule) throw noBackups();
-  console.log((await withProgress("Testing the newest backup", () => tryRestorePoint(schedule))).trim());
-  return 0;
+  const output = (await withProgress("Testing the newest backup", () => tryRestorePoint(schedule))).trim();
+  console.log(output);
+  return { output };
 }
 
 function readServices(text: string): string[] {

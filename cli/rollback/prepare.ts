@@ -33,7 +33,8 @@ export interface Rollback {
   baseline?: string;
   /** Migration Jobs of the releases to leave. */
   newerJobs: KubeObject[];
-  restoresData: boolean;
+  /** The name of the backup to restore, if the data cannot be kept. */
+  backup?: string;
 }
 
 /** Plans the return to an update, and refuses what cannot be done. Changes nothing. */
@@ -73,7 +74,7 @@ export async function prepareRollback(target: Target, number: number): Promise<R
       data ? withRestore(edited, target, { point: data.backup.name, backup: data.backup }) : edited,
     baseline: isSettled ? withSettingsOf(file, last, defaults) : undefined,
     newerJobs,
-    restoresData: data !== undefined,
+    backup: data?.backup.name,
   };
 }
 

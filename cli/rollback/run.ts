@@ -1,4 +1,5 @@
 import { UsageError } from "../command";
+import { withResult } from "../output";
 import { reconcile } from "../restore/reconcile";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
@@ -8,14 +9,24 @@ import { findTarget } from "../update/target";
 import { deleteJobs, suspendJobs } from "./migrations";
 import { prepareRollback } from "./prepare";
 
-export async function runRollback(number: string, options: UpdateOptions): Promise<number> {
+interface RolledBack {
+  stack: string;
+  update: number;
+  /** Null if the data was kept. */
+  backup: string | null;
+}
+
+export const runRollback = (number: string, options: UpdateOptions): Promise<number> =>
+  withResult(options, () => rollBack(number, options));
+
+async function rollBack(number: string, options: UpdateOptions): Promise<RolledBack | undefined> {
   const { yes = false, allowChanges } = options;
   if (!/^[1-9]\d*$/.test(number))
     throw new UsageError(`"${number}" is not the number of an update`, {
       remedy: "genestack history",
     });
   const target = await findTarget(await chooseStack(options.stack));
-  const { text, edit, baseline, newerJobs, restoresData } = await prepareRollback(target, Number(number));
+  const { text, edit, baseline, newerJobs, backup } = await prepareRollback(target, Number(number));
   console.log(text);
   if (!yes) requireTerminal("pass --yes");
   const change = {
@@ -24,8 +35,8 @@ export async function runRollback(number: string, options: UpdateOptions): Promi
     baseline: allowChanges ? undefined : baseline,
     prepare: () => suspendJobs(newerJobs),
   };
-  if (!(await applyChange(target, change, yes))) return 1;
+  if (!(await applyChange(target, change, options))) return undefined;
   await deleteJobs(newerJobs);
-  if (restoresData) await reconcile();
-  return 0;
+  if (backup) await reconcile();
+  return { stack: target.stack, update: Number(number), backup: backup ?? null };
 }

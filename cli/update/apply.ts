@@ -4,6 +4,7 @@ import { attempt, type RunOptions, type RunResult } from "../../lib/run";
 import { Interrupted } from "../command";
 import { stackFolder } from "../stack";
 import { interruptible } from "./interrupt";
+import type { UpdateOptions } from "./options";
 import { passphraseEnvironment } from "./passphrase";
 import { checkPreviews } from "./preview";
 import { confirmChange } from "./prompt";
@@ -24,7 +25,7 @@ export interface Change {
 const moveSetting = "genestack:moveToCluster";
 
 /** Previews, asks and runs `pulumi up`. Unless the update begins, everything stays as it was. Returns false if declined. */
-export const applyChange = (target: Target, change: Change, yes: boolean): Promise<boolean> =>
+export const applyChange = (target: Target, change: Change, { yes, json }: UpdateOptions): Promise<boolean> =>
   interruptible(async (signal) => {
     const { file, moves } = target;
     const pulumi = pulumiOn(target, await passphraseEnvironment(target, signal));
@@ -48,7 +49,7 @@ export const applyChange = (target: Target, change: Change, yes: boolean): Promi
       signal.throwIfAborted();
       writeFileSync(file, planned);
       const result = await pulumi(["up", "--yes", "--skip-preview", "--suppress-outputs", ...flags], {
-        inherit: true,
+        inherit: json ? "stderr" : true,
       });
       if (result.code === 0 || hasBegun(result)) undo.length = 0;
       if (result.code !== 0) throw updateError(target, flags, result, signal.aborted);

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
-import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { parse, stringify } from "yaml";
 import { project } from "../../lib/paths";
 import { run } from "../../lib/run";
+import { apiPorts } from "../../releases/services";
 import { serviceNames } from "../../settings/schema";
 import { everything, objectsOf, previewSteps, type Step } from "../support/preview";
 import { inSandbox } from "../support/sandbox";
@@ -56,6 +57,8 @@ test("Without their folders and lines, the source compiles and the other service
     const lines = new RegExp(`^.*\\b(${removed.join("|")})\\b.*\\n`, "gm");
     for (const list of lists)
       writeFileSync(join(folder, list), readFileSync(join(project, list), "utf8").replace(lines, ""));
+    mkdirSync(join(folder, "docs/reference"), { recursive: true });
+    await run("node", ["--import", "tsx", "local/reference/main.ts"], { cwd: folder });
     const check = {
       extends: "./tsconfig.json",
       compilerOptions: { incremental: false, tsBuildInfoFile: null },
@@ -69,7 +72,13 @@ test("Without their folders and lines, the source compiles and the other service
   });
   const byUrn = (steps: Step[]) =>
     new Map(objectsOf(steps).map(({ urn, object }) => [urn, JSON.stringify(object)]));
-  const [old, now] = [byUrn(await previewSteps("base", overlay)), byUrn(after)];
+  const before = await previewSteps("base", overlay);
+  // Heat may call every API that it has resource types for, whether or not it is deployed.
+  const closed = [apiPorts.blazar, apiPorts.zaqar];
+  for (const { object } of objectsOf(before))
+    if (object.kind === "NetworkPolicy" && object.metadata.name.startsWith("heat") && object.spec.egress)
+      object.spec.egress = object.spec.egress.filter(({ ports }: any) => !closed.includes(ports?.[0].port));
+  const [old, now] = [byUrn(before), byUrn(after)];
   const changed = [...new Set([...old.keys(), ...now.keys()])].filter((urn) => old.get(urn) !== now.get(urn));
   assert.ok(old.size > 900);
   assert.deepEqual(changed, []);

@@ -14,6 +14,7 @@ import { calls, config, give, giveLines, point, update, useStubs } from "./stubs
 
 useStubs();
 
+const genestack = join(project, "cli", "genestack");
 const commands = createCheckoutProgram().tree();
 const wordsOf = (command: (typeof commands)[number]) => command.path().split(" ").slice(1);
 
@@ -68,6 +69,35 @@ test("Backups are listed under a header, and a new one is named in JSON", async 
   assert.equal(JSON.parse((await run("backup", "--json")).out).name, point.name);
 });
 
+test("Every command that has a result takes --json", () => {
+  const without = commands.filter(
+    (command) => command.commands.length === 0 && !command.options.some(({ long }) => long === "--json"),
+  );
+  const names = without.map((command) => wordsOf(command).join(" "));
+  // One prints JSON anyway, and the other a script. Fault injection has no result.
+  assert.deepEqual(
+    names.filter((name) => !name.startsWith("local node ")),
+    ["images contents", "completion"],
+  );
+});
+
+test("With --json, stdout of restore and rollback has only the result, and stderr has Pulumi's output", () => {
+  give("history", [update(config), update(config)]);
+  give("jobs", { items: [] });
+  give("up", "echo Updating");
+  for (const [args, result] of [
+    [["rollback", "1"], { stack: "base", update: 1, backup: null }],
+    [["restore", "latest", "--services=heat"], { stack: "base", point: point.name, services: ["heat"] }],
+  ]) {
+    const { status, stdout, stderr } = spawnSync(genestack, [...(args as string[]), "--yes", "--json"], {
+      encoding: "utf8",
+    });
+    assert.equal(status, 0, stderr);
+    assert.deepEqual(JSON.parse(stdout), result);
+    assert.match(stderr, /^Updating$/m);
+  }
+});
+
 test("upgrade --json lists the steps", async () => {
   const [first] = JSON.parse((await run("upgrade", "2025.1", "--no-plans", "--json")).out);
   assert.deepEqual(first, { services: ["keystone"], release: "2025.1" });
@@ -87,7 +117,7 @@ test("Progress appears on stderr only for slow work", async (context) => {
 });
 
 test("Errors are colored on a terminal, unless NO_COLOR is set", () => {
-  const command = `${join(project, "cli", "genestack")} check aio`;
+  const command = `${genestack} check aio`;
   const env = { PATH: process.env.PATH, TERM: "xterm" };
   const onTerminal = (more = {}) =>
     spawnSync("script", ["-qec", command, "/dev/null"], { encoding: "utf8", env: { ...env, ...more } });

@@ -124,6 +124,13 @@ test("Orphans are listed, and removed only with --remove and consent", { skip },
   ]);
 });
 
+test("--json lists the orphans, and those that were removed", { skip }, async () => {
+  write(`glance/images/${id(3)}`);
+  const orphans = [{ kind: "image", id: id(3), location: "file store" }];
+  assert.deepEqual(JSON.parse((await run("orphans", "--json")).out).orphans, orphans);
+  assert.deepEqual(JSON.parse((await run("orphans", "--remove", "--yes", "--json")).out).removed, orphans);
+});
+
 test("What is attached, migrating or another cloud's is kept", { skip }, async () => {
   addDomain(id(0), { volume: id(7) });
   addDomain(id(1), { isNovas: false });

@@ -101,6 +101,7 @@ test("Restore goes to any moment of a log, and to its end when the latest is ask
 test("A drill tries the newest restore point, and changes nothing", async () => {
   give("logs", "11 databases with 700 tables: loaded and checked\n");
   assert.equal((await run("restore", "--drill")).out, "11 databases with 700 tables: loaded and checked");
+  assert.match(JSON.parse((await run("restore", "--drill", "--json")).out).output, /^11 databases/);
   assert.match(calls(), /^kubectl get cronjob --namespace openstack backup-drill/m);
   assert.doesNotMatch(calls(), /^pulumi/m);
 });

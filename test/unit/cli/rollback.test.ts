@@ -70,8 +70,9 @@ for (const [name, result, jobs, expected] of [
 ] as const)
   test(`The rollback of an upgrade that ${name} ${expected ? "restores the backup" : "keeps the data"}`, async () => {
     afterUpgrade(result, [...jobs]);
-    const { out } = await run("rollback", "1", "--stack", "acme/genestack/base", "--yes");
-    assert.match(out, /release of neutron: 2025\.1 -> /);
+    const { out, err } = await run("rollback", "1", "--stack", "acme/genestack/base", "--yes", "--json");
+    assert.match(err, /release of neutron: 2025\.1 -> /);
+    assert.equal(JSON.parse(out).backup, expected ?? null);
     assert.deepEqual([restored(), settings()["genestack:neutron"]], [expected, undefined]);
   });
 
