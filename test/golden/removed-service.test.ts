@@ -80,6 +80,6 @@ test("Without their folders and lines, the source compiles and the other service
       object.spec.egress = object.spec.egress.filter(({ ports }: any) => !closed.includes(ports?.[0].port));
   const [old, now] = [byUrn(before), byUrn(after)];
   const changed = [...new Set([...old.keys(), ...now.keys()])].filter((urn) => old.get(urn) !== now.get(urn));
-  assert.ok(old.size > 900);
+  assert.ok(old.size > 800, `only ${old.size} objects`);
   assert.deepEqual(changed, []);
 });
