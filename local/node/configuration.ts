@@ -128,7 +128,7 @@ export const proxyConfig = ({ address, pods }: Pick<Node, "address" | "pods">): 
     nodePortAddresses: [network.nodes],
   });
 
-/** Names that pods find: those of the cluster, of its nodes and, in a file, those of the cloud (local/names.ts). */
+/** Names that pods find: those of the cluster, of its nodes and, in a file, those of the cloud (names.ts). */
 export const corefile = (clusterDomain: string): string => `${clusterDomain}:53 in-addr.arpa:53 ip6.arpa:53 {
   bind ${network.dns}
   errors
