@@ -42,6 +42,27 @@ test("The README links to every page of the manual", () => {
   );
 });
 
+test("The README leads to each common task in two clicks", () => {
+  const tasks = [
+    ["docs/storage.md", "Ceph", /type: rbd/],
+    ["docs/compute.md", "Add a compute node", /kubectl label node/],
+    ["docs/compute.md", "Live migration, cold migration and evacuation", /server migrate --live-migration/],
+    ["docs/tls.md", "Use your own CA or certificate", /kubectl create secret tls/],
+    ["docs/upgrade-openstack.md", "Upgrade OpenStack", /genestack upgrade [^]*pulumi up/],
+    ["docs/restore.md", "Recover from a lost cluster", /genestack restore latest/],
+    ["docs/monitoring.md", "Alerts", /Fires when.*What to do/],
+    ["docs/reference/settings.md", "nova", /nova\.compute\.driver/],
+  ] as const;
+  const linked = linksOf("README.md").map(({ target }) => target);
+  for (const [page, heading, content] of tasks) {
+    assert.ok(linked.includes(page), page);
+    const section = textOf(page)
+      .split(/^#+ /m)
+      .find((text) => text.startsWith(`${heading}\n`));
+    assert.match(section ?? "", content, `${page}: ${heading}`);
+  }
+});
+
 test("Sample output matches only output that has its lines in order", () => {
   const pattern = outputPattern("up after ... (ok)\n  ...\nend\n");
   assert.match("start\nup after 3 s (ok)\none\ntwo\nend\n", pattern);
