@@ -42,7 +42,7 @@ test("The README links to every page of the manual", () => {
   );
 });
 
-test("The README leads to each common task in two clicks", () => {
+test("Each common task is two clicks from the README", () => {
   const tasks = [
     ["docs/storage.md", "Ceph", /type: rbd/],
     ["docs/compute.md", "Add a compute node", /kubectl label node/],

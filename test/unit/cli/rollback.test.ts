@@ -70,11 +70,17 @@ for (const [name, result, jobs, expected] of [
 ] as const)
   test(`The rollback of an upgrade that ${name} ${expected ? "restores the backup" : "keeps the data"}`, async () => {
     afterUpgrade(result, [...jobs]);
-    const { out, err } = await run("rollback", "1", "--stack", "acme/genestack/base", "--yes", "--json");
-    assert.match(err, /release of neutron: 2025\.1 -> /);
-    assert.equal(JSON.parse(out).backup, expected ?? null);
+    const { out } = await run("rollback", "1", "--stack", "acme/genestack/base", "--yes");
+    assert.match(out, /release of neutron: 2025\.1 -> /);
     assert.deepEqual([restored(), settings()["genestack:neutron"]], [expected, undefined]);
   });
+
+test("With --json, a rollback names the backup that it restored", async () => {
+  afterUpgrade("succeeded", [job("neutron", "2025.1", done)]);
+  const { out, err } = await run("rollback", "1", "--yes", "--json");
+  assert.match(err, /release of neutron: 2025\.1 -> /);
+  assert.equal(JSON.parse(out).backup, beforeUpgrade.name);
+});
 
 for (const [name, jobs, version, expected] of [
   ["changed the schema, although its Job was deleted", [old], "2", beforeUpgrade.name],
