@@ -3,6 +3,7 @@ import { inPairs } from "../lib/pairs";
 import { debianImage } from "./debian-image";
 import { type DebianImage, debianImages, type ProgramImage, programImages, registry } from "./definitions";
 import { programImage } from "./program-image";
+import { discardBuildCache } from "./tools/compiler";
 import { buildGo } from "./tools/go";
 
 /** An image as a file. */
@@ -15,8 +16,11 @@ export interface ImageArchive {
 /** Builds the images of the references that are of this registry, or finds them in the cache. */
 export async function buildImages(references: string[]): Promise<ImageArchive[]> {
   const images = imagesToBuild(references);
+  const programs = images.flatMap((image) => ("program" in image ? image.program : []));
   // One at a time: Go programs share most packages, which concurrent builds would compile twice.
-  for (const image of images) if ("program" in image) await buildGo(image.program);
+  for (const program of programs) await buildGo(program);
+  // The operators are compiled last, after the tools.
+  if (programs.length > 0) discardBuildCache();
   return inPairs(images.map((image) => () => buildImage(image)));
 }
 

@@ -92,6 +92,9 @@ async function madeElsewhere(path: string, title: string): Promise<void> {
     });
 }
 
+/** Whether any process is building an entry. */
+export const isBuilding = (): boolean => drafts().some(({ alive }) => alive);
+
 function drafts(): { draft: string; alive: boolean }[] {
   if (!existsSync(cache)) return [];
   return readdirSync(cache).flatMap((entry) => {

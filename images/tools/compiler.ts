@@ -1,3 +1,8 @@
+import { existsSync, renameSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { isBuilding } from "../../lib/cache";
+import { cache } from "../../lib/paths";
+
 /** Packages in which the programs spend most of their time: encoding, decoding and merging objects. */
 const hotPackages = [
   "std",
@@ -23,8 +28,21 @@ export const compilerFlags: string[] = [
   ...hotPackages.map((pattern) => `-gcflags=${pattern}=${everyPackage}`),
 ];
 
+/** Separate from the user's build cache: its gigabytes are of no use once the programs are linked. */
+const buildCache = join(cache, "go-build");
+
+/** Deletes the compiled packages, unless another process may be using them. */
+export function discardBuildCache(): void {
+  if (!existsSync(buildCache) || isBuilding()) return;
+  // A build that starts during the deletion must not find half a cache.
+  const discarded = `${buildCache}.discarded-${process.pid}`;
+  renameSync(buildCache, discarded);
+  rmSync(discarded, { recursive: true });
+}
+
 /** By default the compiler spends a quarter of its time collecting garbage. */
 export const compilerEnvironment = {
+  GOCACHE: process.env.GOCACHE || buildCache,
   GOGC: "400",
   GOMEMLIMIT: "3GiB",
   CGO_ENABLED: "0",

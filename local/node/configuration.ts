@@ -30,6 +30,8 @@ state = "${node.folder}/containerd/state"
     config_path = "${node.folder}/registries"
   [plugins."io.containerd.grpc.v1.cri".containerd]
     snapshotter = "overlayfs"
+    # The registry has the layers; a second copy beside the snapshots would double the node's disk use.
+    discard_unpacked_layers = true
     default_runtime_name = "runc"
     [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
       runtime_type = "io.containerd.runc.v2"
