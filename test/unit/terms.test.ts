@@ -17,10 +17,15 @@ const terms = {
   "Nova's database": /\bthe books\b/i,
   "live migration": /\bmov(es?|ing) (a|the) servers?\b/i,
   "floating IP": /\bfloating address/i,
-  "DNS server": /\bname servers?\b/,
+  "DNS server": /\bname servers?\b/i,
   recreated: /\banew\b/i,
   removed: /\btaken away\b/i,
   fix: /\b(mends?|remedy|remedies)\b/i,
+  "node, replica or pod": /\bservers? of (the |a )?(OVN|MariaDB|RabbitMQ|database|queue|cache|cluster)\b/i,
+  "routes to": /\bleads? to\b/i,
+  upgraded: /\btaken over\b/i,
+  "service catalog": /\b(Keystone's|service) catalogue\b/i,
+  RBAC: /\bwho may do what\b/i,
   "optional services": /\bfurther services?\b/i,
   backup: /\brestore points?\b/i,
   "restore test": /\bdrills?\b/i,
@@ -48,6 +53,22 @@ function messagesOf(file: string) {
   return messages.filter((text) => /\w \w+ \w/.test(text) && !text.startsWith("# "));
 }
 
+/** The quoted strings of a script or Go file that have several words, except in comments and docstrings. */
+function quotedIn(source: string) {
+  const code = source.replace(/^\s*"""[^]*?"""$|^\s*(#|\/\/).*$/gm, "");
+  return [...code.matchAll(/"([^"\n]*)"|'([^'\n]*)'/g)]
+    .map(([, double, single]) => (double ?? single).replace(/\{\w+\}/g, "VALUE"))
+    .filter((text) => /\w \w+ \w/.test(text));
+}
+
+const sourceFiles = (...patterns: string[]) =>
+  execFileSync("git", ["ls-files", ...patterns, ":!test", ":!*_test.go", ":!releases/catalogue/types"], {
+    cwd: project,
+    encoding: "utf8",
+  })
+    .trim()
+    .split("\n");
+
 test("A paraphrase is found in prose, but not in code", () => {
   assert.deepEqual(paraphrasesIn("page", "Assign a floating address. Run `a drill` or test/drills/a.ts."), [
     'page: "floating address" should be "floating IP"',
@@ -62,11 +83,20 @@ test("The manual, including the help of commands and settings, uses the standard
 });
 
 test("Errors, prompts, plans and alerts use the standard terms", () => {
-  const list = ["ls-files", "*.ts", ":!test", ":!releases/catalogue/types"];
-  const files = execFileSync("git", list, { cwd: project, encoding: "utf8" }).trim().split("\n");
+  const files = sourceFiles("*.ts");
   assert.ok(files.includes("components/monitoring/alerts.ts"));
   assert.deepEqual(
     files.flatMap((file) => messagesOf(file).flatMap((message) => paraphrasesIn(file, message))),
+    [],
+  );
+});
+
+test("The messages of scripts and Go programs use the standard terms", () => {
+  assert.deepEqual(quotedIn('# "is a comment"\necho "is a message" >&2'), ["is a message"]);
+  const files = sourceFiles("*.sh", "*.py", "*.go");
+  assert.ok(files.includes("components/openstack/ovn/scripts/ovn-addresses.sh"));
+  assert.deepEqual(
+    files.flatMap((file) => quotedIn(textOf(file)).flatMap((message) => paraphrasesIn(file, message))),
     [],
   );
 });

@@ -14,7 +14,7 @@ wrong=$(mariadb-check "${server[@]}" --all-databases --check --extended --silent
 
 sql() { mariadb "${server[@]}" --batch --skip-column-names; }
 # A dump is loaded without a look at foreign keys. A column that is NULL names no row.
-keys=$(sql <<<"SELECT CONCAT('SELECT ''', table_schema, '.', table_name, ' names rows of ', referenced_table_name,
+keys=$(sql <<<"SELECT CONCAT('SELECT ''', table_schema, '.', table_name, ' references rows of ', referenced_table_name,
     ' that are missing: ', constraint_name, ''' FROM \`', table_schema, '\`.\`', table_name, '\` child LEFT JOIN \`',
     referenced_table_schema, '\`.\`', referenced_table_name, '\` parent ON ',
     GROUP_CONCAT('child.\`', column_name, '\` = parent.\`', referenced_column_name, '\`' SEPARATOR ' AND '),

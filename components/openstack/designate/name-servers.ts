@@ -63,7 +63,7 @@ export function poolFile({ namespace, replicas, ...args }: DesignateSurroundings
     name: name ?? "default",
     // [service:central] default_pool_id, which comes with the tables.
     id: name ? undefined : "794ccc2c-d751-44fe-b57f-8894c9f5c842",
-    description: "Name servers of the stack",
+    description: "DNS servers of the stack",
     attributes: { pool: name ?? "default" },
     ns_records: nameServers.map((name, index) => ({
       hostname: `${name.replace(/\.$/, "")}.`,

@@ -47,7 +47,7 @@ func (c *Cloud) logInToHorizon(ctx context.Context, tally *Tally) error {
 		return err
 	}
 	if answer.status == http.StatusOK {
-		return &Failure{Status: "not logged in", Message: "Horizon shows the log-in form again"}
+		return &Failure{Status: "not logged in", Message: "Horizon shows the login form again"}
 	}
 	if answer.status != http.StatusFound {
 		return answer.failure()

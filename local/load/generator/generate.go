@@ -154,9 +154,9 @@ func (c *Cloud) prepare(ctx context.Context, service string) ([]Operation, error
 	case "heat":
 		return c.fill(ctx, stack, fewest)
 	case "horizon":
-		return []Operation{{"log-in", c.logInToHorizon}}, nil
+		return []Operation{{"login", c.logInToHorizon}}, nil
 	case "skyline":
-		return []Operation{{"log-in", c.logInToSkyline}}, nil
+		return []Operation{{"login", c.logInToSkyline}}, nil
 	}
 	return nil, errors.New("it has no operations here")
 }
@@ -177,7 +177,7 @@ func (c *Cloud) fill(ctx context.Context, r *Resource, count int) ([]Operation, 
 	})
 	return []Operation{
 		listing(c, r),
-		{r.name + " made and deleted", func(ctx context.Context, tally *Tally) error {
+		{r.name + " created and deleted", func(ctx context.Context, tally *Tally) error {
 			return c.makeAndDelete(ctx, tally, r)
 		}},
 	}, err

@@ -195,7 +195,7 @@ func TestWhatCannotBeUsedIsAFailureAndDeleted(t *testing.T) {
 		return true
 	}
 	results, _ := run(t, t.Context(), cloud.settings("nova"))
-	failures := results["nova: server made and deleted"].Failures
+	failures := results["nova: instance created and deleted"].Failures
 	if len(failures) != 1 || *failures[0] != (Failures{"ERROR", 1, "No valid host was found."}) {
 		t.Errorf("failures: %v", failures)
 	}

@@ -89,7 +89,7 @@ var (
 		},
 	}
 	server = &Resource{
-		service: "nova", name: "server", plural: "servers", singular: "server", path: "/v2.1/servers",
+		service: "nova", name: "instance", plural: "servers", singular: "server", path: "/v2.1/servers",
 		details: "/detail", status: "status", ready: "ACTIVE",
 		body: func(name string, ids map[string]string) object {
 			return object{"server": object{

@@ -478,7 +478,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-4f636926e4de
+                      name: backup-drill-programs-37eb67b33f6c
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -3652,7 +3652,7 @@ metadata:
   name: backup-direct-restore-programs-314dc930dae1
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-4f636926e4de
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-37eb67b33f6c
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -5042,7 +5042,7 @@ data:
 
     sql() { mariadb "${server[@]}" --batch --skip-column-names; }
     # A dump is loaded without a look at foreign keys. A column that is NULL names no row.
-    keys=$(sql <<<"SELECT CONCAT('SELECT ''', table_schema, '.', table_name, ' names rows of ', referenced_table_name,
+    keys=$(sql <<<"SELECT CONCAT('SELECT ''', table_schema, '.', table_name, ' references rows of ', referenced_table_name,
         ' that are missing: ', constraint_name, ''' FROM \`', table_schema, '\`.\`', table_name, '\` child LEFT JOIN \`',
         referenced_table_schema, '\`.\`', referenced_table_name, '\` parent ON ',
         GROUP_CONCAT('child.\`', column_name, '\` = parent.\`', referenced_column_name, '\`' SEPARATOR ' AND '),
@@ -5094,7 +5094,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-4f636926e4de
+  name: backup-drill-programs-37eb67b33f6c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4

@@ -159,7 +159,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-metadata-agent-programs-9ca1909ca9e4
+                  name: neutron-metadata-agent-programs-a157ec1bdc2a
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -433,7 +433,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-api-programs-0bec465a9e10
+                  name: neutron-api-programs-1f9ddcb9a90e
         - emptyDir: {}
           name: state
 ---
@@ -728,7 +728,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: neutron-ovn-repair-programs-99b9fa72b9cf
+                      name: neutron-ovn-repair-programs-61795b5132f2
             - emptyDir: {}
               name: state
   schedule: 2-59/5 * * * *
@@ -1117,7 +1117,7 @@ spec:
               - configMap:
                   name: neutron-register-programs-7edbd78d4c6a
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-0bec465a9e10
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-1f9ddcb9a90e
 apiVersion: v1
 data:
   answers.py: |
@@ -1223,7 +1223,7 @@ data:
         name=${name%:*}
         address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
         if [ -z "$address" ]; then
-          echo "there is no address of $name, a server of OVN" >&2
+          echo "cannot resolve $name, a replica of an OVN database" >&2
           return 1
         fi
         case $address in *:*) address="[$address]" ;; esac
@@ -1299,7 +1299,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-api-programs-0bec465a9e10
+  name: neutron-api-programs-1f9ddcb9a90e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-8ec7f1f4020d
@@ -1526,7 +1526,7 @@ metadata:
   name: neutron-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-metadata-agent-programs-9ca1909ca9e4
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-metadata-agent-programs-a157ec1bdc2a
 apiVersion: v1
 data:
   connected.py: |
@@ -1623,7 +1623,7 @@ data:
         name=${name%:*}
         address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
         if [ -z "$address" ]; then
-          echo "there is no address of $name, a server of OVN" >&2
+          echo "cannot resolve $name, a replica of an OVN database" >&2
           return 1
         fi
         case $address in *:*) address="[$address]" ;; esac
@@ -1648,7 +1648,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-metadata-agent-programs-9ca1909ca9e4
+  name: neutron-metadata-agent-programs-a157ec1bdc2a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ml2-conf-ini-abcfecb09669
@@ -1722,7 +1722,7 @@ metadata:
   name: neutron-ovn-metadata-agent-ini-1eac7d869711
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-99b9fa72b9cf
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-61795b5132f2
 apiVersion: v1
 data:
   northbound.py: |
@@ -1795,7 +1795,7 @@ data:
         name=${name%:*}
         address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
         if [ -z "$address" ]; then
-          echo "there is no address of $name, a server of OVN" >&2
+          echo "cannot resolve $name, a replica of an OVN database" >&2
           return 1
         fi
         case $address in *:*) address="[$address]" ;; esac
@@ -1873,7 +1873,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-ovn-repair-programs-99b9fa72b9cf
+  name: neutron-ovn-repair-programs-61795b5132f2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-7edbd78d4c6a

@@ -228,7 +228,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-controller-programs-a52093f87106
+                  name: ovn-controller-programs-9836eec26672
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -700,7 +700,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-addresses-sh-0a4549ed36de
+                  name: ovn-addresses-sh-bda12776290f
         - emptyDir: {}
           name: run
 ---
@@ -1129,7 +1129,7 @@ spec:
               - configMap:
                   name: ovn-identity-programs-56357d3494f0
 ---
-# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-schema-eed90354f70a
+# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-schema-274d978a2b4d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1141,7 +1141,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-schema-eed90354f70a
+  name: ovn-schema-274d978a2b4d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1286,9 +1286,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-schema-programs-a81c70b0d6fc
+                  name: ovn-schema-programs-3dd46d5b8c8e
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-addresses-sh-0a4549ed36de
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-addresses-sh-bda12776290f
 apiVersion: v1
 data:
   ovn-addresses.sh: |
@@ -1310,7 +1310,7 @@ data:
         name=${name%:*}
         address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
         if [ -z "$address" ]; then
-          echo "there is no address of $name, a server of OVN" >&2
+          echo "cannot resolve $name, a replica of an OVN database" >&2
           return 1
         fi
         case $address in *:*) address="[$address]" ;; esac
@@ -1335,10 +1335,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-addresses-sh-0a4549ed36de
+  name: ovn-addresses-sh-bda12776290f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-a52093f87106
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-9836eec26672
 apiVersion: v1
 data:
   node-address.sh: |
@@ -1372,7 +1372,7 @@ data:
         name=${name%:*}
         address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
         if [ -z "$address" ]; then
-          echo "there is no address of $name, a server of OVN" >&2
+          echo "cannot resolve $name, a replica of an OVN database" >&2
           return 1
         fi
         case $address in *:*) address="[$address]" ;; esac
@@ -1501,7 +1501,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-controller-programs-a52093f87106
+  name: ovn-controller-programs-9836eec26672
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-9c92bcacbb98
@@ -1829,7 +1829,7 @@ metadata:
   name: ovn-openvswitch-database-sh-23c51a1482d7
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-schema-programs-a81c70b0d6fc
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-schema-programs-3dd46d5b8c8e
 apiVersion: v1
 data:
   ovn-addresses.sh: |
@@ -1851,7 +1851,7 @@ data:
         name=${name%:*}
         address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
         if [ -z "$address" ]; then
-          echo "there is no address of $name, a server of OVN" >&2
+          echo "cannot resolve $name, a replica of an OVN database" >&2
           return 1
         fi
         case $address in *:*) address="[$address]" ;; esac
@@ -1887,7 +1887,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-schema-programs-a81c70b0d6fc
+  name: ovn-schema-programs-3dd46d5b8c8e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-vswitchd-programs-db92354e0205

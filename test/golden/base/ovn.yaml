@@ -229,7 +229,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-controller-programs-a52093f87106
+                  name: ovn-controller-programs-9836eec26672
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -721,7 +721,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-addresses-sh-0a4549ed36de
+                  name: ovn-addresses-sh-bda12776290f
         - emptyDir: {}
           name: run
 ---
@@ -1150,7 +1150,7 @@ spec:
               - configMap:
                   name: ovn-identity-programs-56357d3494f0
 ---
-# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-schema-9b39a68f132c
+# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-schema-9302c5539e09
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1162,7 +1162,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-schema-9b39a68f132c
+  name: ovn-schema-9302c5539e09
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1307,9 +1307,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-schema-programs-a81c70b0d6fc
+                  name: ovn-schema-programs-3dd46d5b8c8e
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-addresses-sh-0a4549ed36de
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-addresses-sh-bda12776290f
 apiVersion: v1
 data:
   ovn-addresses.sh: |
@@ -1331,7 +1331,7 @@ data:
         name=${name%:*}
         address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
         if [ -z "$address" ]; then
-          echo "there is no address of $name, a server of OVN" >&2
+          echo "cannot resolve $name, a replica of an OVN database" >&2
           return 1
         fi
         case $address in *:*) address="[$address]" ;; esac
@@ -1356,10 +1356,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-addresses-sh-0a4549ed36de
+  name: ovn-addresses-sh-bda12776290f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-a52093f87106
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-9836eec26672
 apiVersion: v1
 data:
   node-address.sh: |
@@ -1393,7 +1393,7 @@ data:
         name=${name%:*}
         address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
         if [ -z "$address" ]; then
-          echo "there is no address of $name, a server of OVN" >&2
+          echo "cannot resolve $name, a replica of an OVN database" >&2
           return 1
         fi
         case $address in *:*) address="[$address]" ;; esac
@@ -1522,7 +1522,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-controller-programs-a52093f87106
+  name: ovn-controller-programs-9836eec26672
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-9c92bcacbb98
@@ -1850,7 +1850,7 @@ metadata:
   name: ovn-openvswitch-database-sh-23c51a1482d7
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-schema-programs-a81c70b0d6fc
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-schema-programs-3dd46d5b8c8e
 apiVersion: v1
 data:
   ovn-addresses.sh: |
@@ -1872,7 +1872,7 @@ data:
         name=${name%:*}
         address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
         if [ -z "$address" ]; then
-          echo "there is no address of $name, a server of OVN" >&2
+          echo "cannot resolve $name, a replica of an OVN database" >&2
           return 1
         fi
         case $address in *:*) address="[$address]" ;; esac
@@ -1908,7 +1908,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-schema-programs-a81c70b0d6fc
+  name: ovn-schema-programs-3dd46d5b8c8e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-vswitchd-programs-d6f048f05561

@@ -1177,7 +1177,7 @@ spec:
               - configMap:
                   name: designate-conf-f284a5ecc5db
               - configMap:
-                  name: designate-pool-json-447d5407762c
+                  name: designate-pool-json-e746d719f7ea
         - name: programs
           projected:
             sources:
@@ -1228,7 +1228,7 @@ spec:
     kind: Deployment
     name: designate-api
 ---
-# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-db-sync-f4eef0a6b885
+# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-db-sync-165f44f45cc8
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1240,7 +1240,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-db-sync-f4eef0a6b885
+  name: designate-db-sync-165f44f45cc8
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1432,7 +1432,7 @@ spec:
               - configMap:
                   name: designate-job-config
               - configMap:
-                  name: designate-pool-json-447d5407762c
+                  name: designate-pool-json-e746d719f7ea
         - name: programs
           projected:
             sources:
@@ -2166,14 +2166,14 @@ metadata:
   name: designate-name-server-sh-2db2536d055e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-pool-json-447d5407762c
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-pool-json-e746d719f7ea
 apiVersion: v1
 data:
   pool.json: |
     {
       "name": "default",
       "id": "794ccc2c-d751-44fe-b57f-8894c9f5c842",
-      "description": "Name servers of the stack",
+      "description": "DNS servers of the stack",
       "attributes": {
         "pool": "default"
       },
@@ -2226,7 +2226,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-pool-json-447d5407762c
+  name: designate-pool-json-e746d719f7ea
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-producer-programs-b0d7df6cf21d

@@ -335,7 +335,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-api-programs-cc1a7aaa80c9
+                  name: octavia-api-programs-8adf20434275
         - emptyDir: {}
           name: sockets
         - emptyDir: {}
@@ -939,7 +939,7 @@ spec:
               - configMap:
                   name: octavia-register-programs-09875206c8db
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-cc1a7aaa80c9
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-8adf20434275
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -970,7 +970,7 @@ data:
         name=${name%:*}
         address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
         if [ -z "$address" ]; then
-          echo "there is no address of $name, a server of OVN" >&2
+          echo "cannot resolve $name, a replica of an OVN database" >&2
           return 1
         fi
         case $address in *:*) address="[$address]" ;; esac
@@ -1122,7 +1122,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-api-programs-cc1a7aaa80c9
+  name: octavia-api-programs-8adf20434275
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-conf-af3040ef4e64

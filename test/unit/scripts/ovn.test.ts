@@ -64,7 +64,7 @@ test("a program does not start without the address of a server", async () => {
   const env = { OVN_NB_DB: "ssl:ovn-nb-0:6641,ssl:nowhere:6641" };
   const { code, stderr, calls } = await (await run("ovn-addresses.sh", ["show"], show, env)).run();
   assert.notEqual(code, 0);
-  assert.match(stderr, /no address of nowhere/);
+  assert.match(stderr, /cannot resolve nowhere/);
   assert.ok(!calls.some((call) => call.startsWith("show")));
 });
 

@@ -16,7 +16,7 @@ addresses() {
     name=${name%:*}
     address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
     if [ -z "$address" ]; then
-      echo "there is no address of $name, a server of OVN" >&2
+      echo "cannot resolve $name, a replica of an OVN database" >&2
       return 1
     fi
     case $address in *:*) address="[$address]" ;; esac

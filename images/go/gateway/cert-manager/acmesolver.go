@@ -16,9 +16,9 @@ func solveChallenge(ctx context.Context, args []string) error {
 	var page solver.HTTP01Solver
 	flags := pflag.NewFlagSet("acmesolver", pflag.ContinueOnError)
 	flags.IntVar(&page.ListenPort, "listen-port", 8089, "port")
-	flags.StringVar(&page.Domain, "domain", "", "name to prove")
-	flags.StringVar(&page.Token, "token", "", "what the authority asks for")
-	flags.StringVar(&page.Key, "key", "", "what it is told")
+	flags.StringVar(&page.Domain, "domain", "", "hostname to validate")
+	flags.StringVar(&page.Token, "token", "", "token of the HTTP-01 challenge")
+	flags.StringVar(&page.Key, "key", "", "response to the challenge")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}

@@ -23,7 +23,7 @@ import (
 func injectAuthorities(ctx context.Context, args []string) error {
 	flags := pflag.NewFlagSet("cainjector", pflag.ContinueOnError)
 	flags.Int("v", 0, "ignored")
-	namespace := flags.String("leader-election-namespace", "kube-system", "where the replicas agree on a leader")
+	namespace := flags.String("leader-election-namespace", "kube-system", "namespace of the leader election")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}

@@ -33,13 +33,13 @@ func issueCertificates(ctx context.Context, args []string) error {
 	v1alpha1.SetObjectDefaults_ControllerConfiguration(settings)
 	flags := pflag.NewFlagSet("controller", pflag.ContinueOnError)
 	flags.Int("v", 0, "ignored")
-	flags.StringVar(&settings.ClusterResourceNamespace, "cluster-resource-namespace", "", "where Secrets of cluster issuers are")
-	flags.StringVar(&settings.LeaderElectionConfig.Namespace, "leader-election-namespace", "kube-system", "where the replicas agree on a leader")
-	flags.StringVar(&settings.ACMEHTTP01Config.SolverImage, "acme-http01-solver-image", "", "what serves the pages that authorities ask for")
-	flags.Int32Var(settings.MaxConcurrentChallenges, "max-concurrent-challenges", *settings.MaxConcurrentChallenges, "how many names are proven at once")
-	flags.BoolVar(settings.GatewayAPIConfig.Enabled, "enable-gateway-api", false, "serve those pages through gateways")
-	flags.StringSliceVar(&settings.ACMEDNS01Config.RecursiveNameservers, "dns01-recursive-nameservers", util.RecursiveNameservers, "asked for records")
-	flags.BoolVar(settings.ACMEDNS01Config.RecursiveNameserversOnly, "dns01-recursive-nameservers-only", false, "ask no others")
+	flags.StringVar(&settings.ClusterResourceNamespace, "cluster-resource-namespace", "", "namespace of the Secrets of ClusterIssuers")
+	flags.StringVar(&settings.LeaderElectionConfig.Namespace, "leader-election-namespace", "kube-system", "namespace of the leader election")
+	flags.StringVar(&settings.ACMEHTTP01Config.SolverImage, "acme-http01-solver-image", "", "image of the HTTP-01 solver")
+	flags.Int32Var(settings.MaxConcurrentChallenges, "max-concurrent-challenges", *settings.MaxConcurrentChallenges, "maximum of concurrent ACME challenges")
+	flags.BoolVar(settings.GatewayAPIConfig.Enabled, "enable-gateway-api", false, "solve HTTP-01 challenges through Gateways")
+	flags.StringSliceVar(&settings.ACMEDNS01Config.RecursiveNameservers, "dns01-recursive-nameservers", util.RecursiveNameservers, "DNS servers for DNS-01 checks")
+	flags.BoolVar(settings.ACMEDNS01Config.RecursiveNameserversOnly, "dns01-recursive-nameservers-only", false, "query only those DNS servers")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
@@ -129,7 +129,7 @@ func lead(ctx context.Context, factory *controller.ContextFactory, election conf
 	if ctx.Err() != nil {
 		return nil
 	}
-	return errors.New("another replica leads")
+	return errors.New("lost the leader election")
 }
 
 func runControllers(ctx context.Context, factory *controller.ContextFactory, settings *config.ControllerConfiguration) error {

@@ -36,7 +36,7 @@ func main() {
 	name := filepath.Base(os.Args[0])
 	program, ok := programs[name]
 	if !ok {
-		fmt.Fprintf(os.Stderr, "%s is none of the programs of this binary\n", name)
+		fmt.Fprintf(os.Stderr, "unknown command %s\n", name)
 		os.Exit(2)
 	}
 	os.Exit(program())
