@@ -1,0 +1,17 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { network } from "../../local/node/node";
+import { genestack } from "../support/operator";
+
+const json = async (...args: string[]) => JSON.parse(await genestack(...args, "--stack=aio", "--json"));
+
+test("check --json has no findings on the cluster that runs the stack", async () => {
+  assert.deepEqual(await json("check"), { stack: "aio", findings: [] });
+});
+
+test("images push --json copies nothing to the registry that make up has filled", async () => {
+  const registry = `${network.machine}:5000`;
+  const { images, missing } = await json("images", "push", registry, "--insecure");
+  assert.ok(images.some(({ image }) => image === `${registry}/openstack:2024.1`));
+  assert.deepEqual([images.filter(({ copied }) => copied), missing], [[], []]);
+});
