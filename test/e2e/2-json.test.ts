@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Copy } from "../../cli/images/registry";
 import { network } from "../../local/node/node";
 import { genestack } from "../support/operator";
 
@@ -11,7 +12,8 @@ test("check --json has no findings on the cluster that runs the stack", async ()
 
 test("images push --json copies nothing to the registry that make up has filled", async () => {
   const registry = `${network.machine}:5000`;
-  const { images, missing } = await json("images", "push", registry, "--insecure");
+  const pushed = await json("images", "push", registry, "--insecure");
+  const { images, missing } = pushed as { images: Copy[]; missing: string[] };
   assert.ok(images.some(({ image }) => image === `${registry}/openstack:2024.1`));
   assert.deepEqual([images.filter(({ copied }) => copied), missing], [[], []]);
 });

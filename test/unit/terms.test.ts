@@ -57,7 +57,7 @@ function messagesOf(file: string) {
 function quotedIn(source: string) {
   const code = source.replace(/^\s*"""[^]*?"""$|^\s*(#|\/\/).*$/gm, "");
   return [...code.matchAll(/"([^"\n]*)"|'([^'\n]*)'/g)]
-    .map(([, double, single]) => (double ?? single).replace(/\{\w+\}/g, "VALUE"))
+    .map(([, double, single]) => (double ?? single!).replace(/\{\w+\}/g, "VALUE"))
     .filter((text) => /\w \w+ \w/.test(text));
 }
 
