@@ -1,5 +1,14 @@
 import assert from "node:assert/strict";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, before, describe, test } from "node:test";
@@ -48,6 +57,8 @@ describe("On three Galera nodes", { skip }, () => {
     const root = await unpackImage();
     writeFileSync(join(root, "etc/hosts"), "127.0.0.1 localhost\n");
     cpSync(programs, join(root, "programs"), { recursive: true });
+    // The copy has the mode of a temporary folder, which the user mysql cannot enter.
+    chmodSync(join(root, "programs"), 0o755);
     cpSync(resolve(__dirname, "../fixtures/backups/galera.sh"), join(root, "galera.sh"));
     await fetchReleasedBackup(join(root, "released"));
     const namespaces = ["--net", "--pid", "--fork", "--kill-child", `--mount-proc=${root}/proc`];
