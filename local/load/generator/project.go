@@ -158,7 +158,7 @@ func isMissing(err error) bool {
 func (c *Cloud) entries(ctx context.Context, r *Resource, query string) ([]object, error) {
 	answer, err := c.call(ctx, nil, "GET", r.service, r.path+query, nil)
 	if err != nil {
-		return nil, fmt.Errorf("cannot list %s: %w", r.plural, err)
+		return nil, fmt.Errorf("cannot list %ss: %w", r.name, err)
 	}
 	var lists map[string]json.RawMessage
 	if err := json.Unmarshal(answer, &lists); err != nil {
@@ -204,7 +204,7 @@ func (c *Cloud) deleteEach(ctx context.Context, r *Resource) error {
 		if now := [2]int{len(left), len(asked)}; now != seen {
 			seen, moved = now, time.Now()
 		} else if time.Since(moved) > patience {
-			return fmt.Errorf("%d %s are not deleted, the first one is %s: %w", len(left), r.plural, left[0],
+			return fmt.Errorf("%d %ss are not deleted, the first one is %s: %w", len(left), r.name, left[0],
 				cmp.Or(refusal, errors.New("the log of "+r.service+" says why")))
 		}
 		fresh := slices.DeleteFunc(left, func(reference string) bool { return asked[reference] })
