@@ -23,7 +23,7 @@ const program = `
   import * as kubernetes from "@pulumi/kubernetes";
   import { readFileSync } from "node:fs";
   import { HelmChart, registerObject } from "./components/chart";
-  import { filledSecret } from "./components/openstack/filled-secret";
+  import { filledSecret } from "./components/service/filled-secret";
 
   const provider = new kubernetes.Provider("cluster", {
     enableServerSideApply: true,
