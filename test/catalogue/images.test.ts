@@ -20,19 +20,25 @@ const importsOf = (program: string): string[] =>
     .map(([, module]) => module!)
     .filter((module) => !hasScript(`${module}.py`));
 
+/** wsgi_loader.py imports PasteDeploy only for an application that is a paste pipeline. */
+const isLoaded = (module: string, containerJson: string): boolean =>
+  module !== "paste" || containerJson.includes("--set=application=config:");
+
 test("The public image of each service has what the programs import that run in it", async () => {
   const wanted: Record<string, Set<string>> = {};
   for (const { containers } of podsOf(goldenObjects("base")))
     for (const container of containers) {
       const [, service] = /^quay\.io\/airshipit\/(\w+):2024\.1-/.exec(container.image) ?? [];
       if (service === undefined) continue;
-      for (const [, program] of JSON.stringify(container).matchAll(/"\/programs\/(\w+\.py)"/g))
-        for (const module of importsOf(program!)) {
+      const json = JSON.stringify(container);
+      for (const [, program] of json.matchAll(/"\/programs\/(\w+\.py)"/g))
+        for (const module of importsOf(program!).filter((name) => isLoaded(name, json))) {
           const owner = imageWith[module] ?? service;
           (wanted[packages[owner] ?? owner] ??= new Set()).add(module);
         }
     }
   assert.ok(wanted["openstack-placement"]!.has("keystoneauth1"));
+  assert.ok(wanted.barbican!.has("paste"));
   const input = JSON.stringify(wanted, (_, value) => (value instanceof Set ? [...value] : value));
   const missing = JSON.parse(await run(await pythonOf("2024.1"), [join(__dirname, "imports.py")], { input }));
   assert.deepEqual(missing, Object.fromEntries(Object.keys(wanted).map((service) => [service, []])));

@@ -27,7 +27,8 @@ def required(distribution: str, known: set[str]) -> set[str]:
     return known
 
 
-owners = importlib.metadata.packages_distributions()
+# The uwsgi module is built into the uWSGI server, so no package metadata lists it.
+owners = {**importlib.metadata.packages_distributions(), "uwsgi": ["uwsgi"]}
 missing = {}
 for distribution, modules in json.load(sys.stdin).items():
     there = set(map(canonicalize_name, BESIDE)) | required(distribution, set())
