@@ -1,4 +1,4 @@
-// @needs empty-cluster
+// @spoils
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { before, test } from "node:test";
