@@ -2,6 +2,9 @@ import { existsSync } from "node:fs";
 import { attempt, run } from "../../lib/run";
 import { network, type Node } from "./node";
 
+/** While br-ex is down, packets for instances would otherwise leave the machine by its default route. */
+const fallbackRoute = ["unreachable", network.external, "metric", "65535"];
+
 /**
  * The addresses of the cluster on a bridge of its own, whose own address is fixed: else it would be that of a port,
  * and change while nodes come and go.
@@ -12,6 +15,7 @@ export async function makeBridge(nodes: Node[]): Promise<void> {
   await run("ip", ["address", "replace", `${network.machine}/24`, "dev", network.bridge]);
   await run("ip", ["address", "replace", `${network.dns}/32`, "dev", network.bridge]);
   await run("ip", ["link", "set", network.bridge, "up"]);
+  await run("ip", ["route", "replace", ...fallbackRoute]);
   for (const setting of [
     "net.ipv4.ip_forward=1",
     `fs.inotify.max_user_instances=${1024 * nodes.length}`,
@@ -41,6 +45,7 @@ export async function removeNetwork(): Promise<void> {
     if (existsSync(`/sys/class/net/${name}/tun_flags`)) await attempt("ip", ["link", "delete", name]);
   for (const bridge of [network.podBridge, network.bridge])
     for (const name of [...(await portsOf(bridge)), bridge]) await attempt("ip", ["link", "delete", name]);
+  await attempt("ip", ["route", "delete", ...fallbackRoute]);
   await attempt("nft", ["delete", "table", "ip", network.bridge]);
 }
 

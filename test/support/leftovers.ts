@@ -1,8 +1,9 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { attempt, run } from "../../lib/run";
+import { network } from "../../local/node/node";
 import { project } from "./preview";
 
-/** What a cluster leaves in the kernel: processes, mounts, devices, interfaces, rules, ipsets, network namespaces, cgroups. */
+/** What a cluster leaves in the kernel: processes, mounts, devices, interfaces, routes, rules, ipsets, network namespaces, cgroups. */
 export async function leftovers(): Promise<string[]> {
   const found: string[] = [];
   const look = (what: string, text: string, pattern: RegExp) =>
@@ -31,6 +32,7 @@ export async function leftovers(): Promise<string[]> {
   );
   look("loop device", await run("losetup", ["--all"]), new RegExp(`${project}/.genestack`));
   look("interface", await run("ip", ["-o", "link"]), /(cni0|veth|genestack|ovs-netdev|br-ex)/);
+  look("route", await run("ip", ["route", "show", network.external]), /./);
   look("namespace", (await attempt("ip", ["netns"])).stdout, /^(cni|ovnmeta)-/);
   look("rule", (await attempt("iptables-save", [])).stdout, /(CNI-|KUBE-)/);
   const ipsets = await attempt("ipset", ["list", "-name"]).catch(() => undefined);
