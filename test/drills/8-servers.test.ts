@@ -30,7 +30,8 @@ const pods = async (component: string) =>
 
 for (const component of ["libvirt", "compute", "metadata-agent", "controller", "ovsdb", "vswitchd"])
   test(`The server answers when the pod of ${component} has been deleted`, async (context) => {
-    const pings = attempt("ping", ["-i", `${interval}`, "-w", `${seconds}`, address]);
+    // With a deadline (-w) instead of a count, ping exits at the first ICMP error.
+    const pings = attempt("ping", ["-i", `${interval}`, "-c", `${seconds / interval}`, address]);
     const [old] = await pods(component);
     await kubectl("delete", "pod", "-n", namespace, old.metadata.name);
     await eventually(`a new pod of ${component}`, 300, async () => {
