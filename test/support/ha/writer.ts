@@ -1,5 +1,7 @@
 import { type Connection, createConnection } from "mysql2/promise";
-import { secret } from "../cloud";
+import { run } from "../../../lib/run";
+import { network } from "../../../local/node/node";
+import { eventually, namespace, secret } from "../cloud";
 import { addressOf, databasePods } from "./cluster";
 import { type Loop, loop } from "./loop";
 
@@ -11,9 +13,28 @@ export interface Writer extends Loop {
   lost: () => Promise<number[]>;
 }
 
+/** The database's own NetworkPolicy admits only pods, and this machine is not even a node. */
+async function admitThisMachine(password: string): Promise<void> {
+  const policy = {
+    apiVersion: "networking.k8s.io/v1",
+    kind: "NetworkPolicy",
+    metadata: { name: "database-test-clients", namespace },
+    spec: {
+      podSelector: { matchLabels: { "app.kubernetes.io/name": "mariadb" } },
+      ingress: [{ from: [{ ipBlock: { cidr: `${network.machine}/32` } }], ports: [{ port: 3306 }] }],
+    },
+  };
+  await run("kubectl", ["apply", "--filename=-"], { input: JSON.stringify(policy) });
+  await eventually("every MariaDB node admits this machine", 60, async () => {
+    for (const { status } of await databasePods()) await (await connectTo(status.podIP, password)).end();
+    return true;
+  });
+}
+
 /** What makes connections to a Service of the database, as its administrator. Kubernetes is asked once, now. */
 export async function connector(service: string): Promise<() => Promise<Connection>> {
   const [host, { password }] = await Promise.all([addressOf(service), secret("database-root")]);
+  await admitThisMachine(password!);
   return () => connectTo(host, password!);
 }
 
