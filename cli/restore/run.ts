@@ -33,7 +33,7 @@ interface Restored {
 }
 
 export const runRestore = (asked: string | undefined, options: RestoreOptions): Promise<number> =>
-  withResult(options, () => (options.drill ? drill(asked) : restore(asked, options)));
+  withResult(options, () => (options.drill ? drill(options, asked) : restore(asked, options)));
 
 async function restore(asked: string | undefined, options: RestoreOptions): Promise<Restored | undefined> {
   if (asked === undefined || !pointName.test(asked))
@@ -67,15 +67,26 @@ async function restore(asked: string | undefined, options: RestoreOptions): Prom
   return { stack: target.stack, point: request.point, services: services ?? null };
 }
 
-async function drill(asked = "latest"): Promise<{ output: string }> {
+async function drill({ stack, services }: RestoreOptions, asked = "latest"): Promise<{ output: string }> {
   if (asked !== "latest")
     throw new UsageError("--drill can only test the newest backup", { remedy: "genestack restore --drill" });
+  if (services !== undefined) console.error("warning: --drill tests all databases, and ignores --services");
+  if (stack !== undefined) await requireCloudOf(stack);
   const schedule = await findSchedule("drill");
   if (!schedule) throw noBackups();
   const output = (await withProgress("Testing the newest backup", () => tryRestorePoint(schedule))).trim();
   console.log(output);
   return { output };
 }
+
+/** A successful test of another cloud's backup says nothing about this stack's. */
+async function requireCloudOf(stack: string): Promise<void> {
+  const target = await findTarget(await chooseStack(stack));
+  if (target.moves) throw new UserError(cloudIsAbsent(target), { remedy: "check KUBECONFIG" });
+}
+
+const cloudIsAbsent = ({ stack, context }: Target): string =>
+  `cluster "${context}" does not have the cloud of stack "${stack}"`;
 
 function readServices(text: string): string[] {
   const names = [...new Set(text.toLowerCase().split(/[\s,]+/))].filter((name) => name !== "");
@@ -90,8 +101,9 @@ function readServices(text: string): string[] {
 }
 
 /** Refuses a move that cannot bring the data back, before the state is bound to the new cluster. */
-async function announceMove({ stack, context }: Target, services?: string[]): Promise<void> {
-  const what = `cluster "${context}" does not have the cloud of stack "${stack}"`;
+async function announceMove(target: Target, services?: string[]): Promise<void> {
+  const { stack, context } = target;
+  const what = cloudIsAbsent(target);
   if (services)
     throw new UserError(what, {
       remedy: "check KUBECONFIG, or omit --services to move the whole cloud here",

@@ -98,6 +98,26 @@ test("Restore goes to any moment of a log, and to its end when the latest is ask
   );
 });
 
+test("--drill with --stack tests only that stack's cloud", async () => {
+  give("identity", "cluster-2 namespace-2");
+  await assert.rejects(run("restore", "--drill", "--stack", "base"), /cluster-2/);
+  give("identity", "cluster-1 namespace-2");
+  await assert.rejects(
+    run("restore", "--drill", "--stack", "base"),
+    /does not have the cloud of stack "base"/,
+  );
+  assert.doesNotMatch(calls(), /^kubectl create/m);
+  give("identity", "cluster-1 namespace-1");
+  assert.equal((await run("restore", "--drill", "--stack", "base")).code, 0);
+  assert.match(calls(), /^kubectl create/m);
+});
+
+test("--drill warns that it ignores --services", async () => {
+  const { code, err } = await run("restore", "--drill", "--services", "glance");
+  assert.equal(code, 0);
+  assert.match(err, /warning: --drill tests all databases/);
+});
+
 test("A drill tries the newest restore point, and changes nothing", async () => {
   give("logs", "11 databases with 700 tables: loaded and checked\n");
   assert.equal((await run("restore", "--drill")).out, "11 databases with 700 tables: loaded and checked");
