@@ -21,3 +21,7 @@ export const horizonPlugins: Record<string, string> = facts.horizonPlugins;
 export const publishedBuilds = facts.publishedBuilds as unknown as Record<string, PublishedBuilds>;
 
 export const optionFiles = facts.optionFiles as unknown as Record<string, FileFacts>;
+
+/** Executable -> the terms that add up to its process count: numbers, and options that hold a number or list one item per process. */
+export type Forks = Record<string, (number | [group: string, option: string])[]>;
+export const forks = facts.forks as unknown as Forks;

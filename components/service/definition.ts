@@ -2,6 +2,7 @@ import type { z } from "zod";
 import type { Files } from "../../releases/catalogue/check";
 import type { FileFacts } from "../../releases/catalogue/model";
 import type { PublishedBuilds } from "../../releases/publishers";
+import type { Forks } from "../../releases/services";
 import type { Component } from "../../releases/versions";
 import type { CloudSpec } from "./cloud-spec";
 import type { ImageNeed, NodeNeed } from "./needs";
@@ -81,6 +82,8 @@ export interface Upstream {
   ownLock?: true;
   /** Image name -> its published builds. */
   images: Record<string, PublishedBuilds>;
+  /** Its daemons that fork workers, each with its own database connections. Default: one process per daemon. */
+  forks?: Forks;
   /** Configuration file -> what the option catalogue needs besides the packages. */
   files?: Record<string, FileFacts>;
   /** Whether heat/engine/resources/openstack has resource types for it. Default: false. */

@@ -17,6 +17,7 @@ export function serviceFacts(): string {
     skylinePages: Object.fromEntries(skylinePages),
     horizonPlugins: Object.fromEntries(services.map(({ name, upstream }) => [name, upstream.horizonPlugin])),
     publishedBuilds: Object.assign({}, ...upstreams.map(({ images }) => images)),
+    forks: Object.assign({}, ...upstreams.map(({ forks }) => forks)),
     optionFiles: Object.assign({}, ...upstreams.map(({ files }) => files)),
   };
   return `${JSON.stringify(facts, undefined, 1)}\n`;

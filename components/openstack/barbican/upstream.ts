@@ -16,6 +16,7 @@ export const upstream: Upstream = {
   images: {
     barbican: [airship(tableReleases)],
   },
+  forks: { "barbican-worker": [["queue", "asynchronous_workers"]] },
   files: {
     "barbican.conf": {
       namespaces: [

@@ -19,6 +19,7 @@ export const upstream: Upstream = {
       airship(["2024.1"], { has: ["boto3", "Ceph client", "lvm2"], lacks: ["iscsiadm", "mount.nfs"] }),
     ],
   },
+  forks: { "cinder-volume": [["DEFAULT", "enabled_backends"]] },
   files: {
     "cinder.conf": {
       namespaces: ["cinder"],

@@ -20,6 +20,12 @@ export const upstream: Upstream = {
       airship(["2024.2", "2025.2"], { unconfirmed: ["cryptography"] }),
     ],
   },
+  forks: {
+    "cloudkitty_processor.py": [
+      ["orchestrator", "max_workers"],
+      ["orchestrator", "max_workers_reprocessing"],
+    ],
+  },
   files: {
     "cloudkitty.conf": {
       namespaces: ["cloudkitty.common.config"],

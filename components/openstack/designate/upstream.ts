@@ -16,6 +16,12 @@ export const upstream: Upstream = {
   images: {
     designate: [airship(tableReleases)],
   },
+  forks: {
+    "designate-central": [["service:central", "workers"]],
+    "designate-producer": [["service:producer", "workers"]],
+    "designate-worker": [["service:worker", "workers"]],
+    "designate-mdns": [["service:mdns", "workers"]],
+  },
   files: {
     "designate.conf": {
       namespaces: ["designate.conf"],

@@ -26,6 +26,7 @@ export const upstream: Upstream = {
   images: {
     glance: [airship(tableReleases, { has: ["Ceph client"], lacks: ["boto3"] })],
   },
+  forks: { "glance-api": [["DEFAULT", "workers"]] },
   files: {
     "glance-api.conf": {
       namespaces: ["glance.api", "glance.store", "glance.multi_store"],

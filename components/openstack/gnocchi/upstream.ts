@@ -24,6 +24,10 @@ export const upstream: Upstream = {
       }),
     ],
   },
+  forks: {
+    // One more is the janitor, which expunges deleted metrics.
+    "gnocchi-metricd": [["metricd", "workers"], 1],
+  },
   files: {
     "gnocchi.conf": { namespaces: ["gnocchi"] },
   },

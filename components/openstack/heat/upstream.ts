@@ -17,6 +17,7 @@ export const upstream: Upstream = {
   images: {
     heat: [airship(tableReleases)],
   },
+  forks: { "heat-engine": [["DEFAULT", "num_engine_workers"]] },
   files: {
     "heat.conf": {
       namespaces: [

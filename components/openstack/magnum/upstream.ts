@@ -21,6 +21,7 @@ export const upstream: Upstream = {
       airship(["2024.2", "2025.2"], { lacks: ["magnum-capi-helm"] }),
     ],
   },
+  forks: { "magnum-conductor": [["conductor", "workers"]] },
   files: {
     "magnum.conf": {
       namespaces: ["magnum.conf"],

@@ -19,6 +19,20 @@ export const upstream: Upstream = {
   images: {
     neutron: [airship(tableReleases)],
   },
+  forks: {
+    // Three more: the parent process, the periodic worker and the OVN maintenance worker.
+    "neutron-server": [
+      ["DEFAULT", "api_workers"],
+      ["DEFAULT", "rpc_workers"],
+      ["DEFAULT", "rpc_state_report_workers"],
+      3,
+    ],
+    "neutron-ovn-maintenance-worker": [2],
+    "neutron-rpc-server": [
+      ["DEFAULT", "rpc_workers"],
+      ["DEFAULT", "rpc_state_report_workers"],
+    ],
+  },
   files: {
     "dhcp_agent.ini": { namespaces: ["neutron.base.agent", "neutron.az.agent", "neutron.dhcp.agent"], base },
     "l3_agent.ini": { namespaces: ["neutron.base.agent", "neutron.az.agent", "neutron.l3.agent"], base },

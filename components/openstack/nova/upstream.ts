@@ -14,6 +14,10 @@ export const upstream: Upstream = {
   images: {
     nova: [airship(tableReleases, { has: ["Ceph client"], lacks: ["swtpm"] })],
   },
+  forks: {
+    "nova-conductor": [["conductor", "workers"]],
+    "nova-scheduler": [["scheduler", "workers"]],
+  },
   files: {
     "nova.conf": {
       namespaces: ["nova.conf"],

@@ -24,6 +24,15 @@ export const upstream: Upstream = {
   images: {
     octavia: [rackspace(yearly)],
   },
+  forks: {
+    "octavia-worker": [["controller_worker", "workers"]],
+    // These "threads" are processes. One more checks for stale amphorae.
+    "octavia-health-manager": [
+      ["health_manager", "health_update_threads"],
+      ["health_manager", "stats_update_threads"],
+      1,
+    ],
+  },
   files: {
     "octavia.conf": {
       namespaces: ["octavia", "octavia.api.drivers.ovn"],

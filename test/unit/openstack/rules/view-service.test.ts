@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { forks, processesOf } from "../../../../components/service/rules/processes";
+import { processesOf } from "../../../../components/service/rules/processes";
 import { readings, textOf } from "../../../../components/service/rules/reading";
 import { endpointsOf } from "../../../../components/service/rules/url";
 import { viewService } from "../../../../components/service/rules/view-service";
 import { catalogue, groupKey } from "../../../../releases/catalogue/catalogue";
 import { parseIni } from "../../../../releases/catalogue/ini";
+import { forks } from "../../../../releases/services";
 import { serviceObjects } from "../../../support/golden";
 import { object, workload } from "../../chart/objects";
 
