@@ -16,6 +16,8 @@ export async function makeBridge(nodes: Node[]): Promise<void> {
   await run("ip", ["address", "replace", `${network.dns}/32`, "dev", network.bridge]);
   await run("ip", ["link", "set", network.bridge, "up"]);
   await run("ip", ["route", "replace", ...fallbackRoute]);
+  // Keeps ClusterIPs off the default route until kube-proxy has its rules. Not `unreachable`: routing precedes DNAT.
+  await run("ip", ["route", "replace", network.services, "dev", network.bridge, "metric", "65535"]);
   for (const setting of [
     "net.ipv4.ip_forward=1",
     `fs.inotify.max_user_instances=${1024 * nodes.length}`,
