@@ -151,7 +151,12 @@ const proxies = (args: EnvoyGatewayArgs): Values => ({
         },
         ...patchField(deploymentPatch(args)),
       },
-      envoyHpa: { minReplicas: args.proxies.min, maxReplicas: args.proxies.max },
+      envoyHpa: {
+        minReplicas: args.proxies.min,
+        maxReplicas: args.proxies.max,
+        // Removing a pod closes its consoles and uploads, and one upload is enough to add a pod. This is Kubernetes' maximum.
+        behavior: { scaleDown: { stabilizationWindowSeconds: 3600 } },
+      },
       ...(args.proxies.min > 1 ? { envoyPDB: { maxUnavailable: 1 } } : {}),
     },
   },

@@ -75,6 +75,11 @@ test("Envoy's Service preserves the client's address by default", async () => {
   assert.deepEqual(envoyService, { type: "LoadBalancer", externalTrafficPolicy: "Local" });
 });
 
+test("Envoy scales down only after an hour of low load", async () => {
+  const { envoyHpa } = await chartValues({});
+  assert.equal(envoyHpa.behavior.scaleDown.stabilizationWindowSeconds, 3600);
+});
+
 test("Envoy gets the cluster domain, placement and patches, and keeps its priority and tolerations", async () => {
   const servicePatch = { metadata: { annotations: { "metallb.io/address-pool": "public" } } };
   const { domain, envoyService, envoyDeployment } = await chartValues({

@@ -351,6 +351,9 @@ data:
                 topologyKey: topology.kubernetes.io/zone
                 whenUnsatisfiable: ScheduleAnyway
           envoyHpa:
+            behavior:
+              scaleDown:
+                stabilizationWindowSeconds: 3600
             maxReplicas: 3
             minReplicas: 1
           envoyService:
