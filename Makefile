@@ -62,7 +62,7 @@ test-golden: node_modules/.ready ## both stacks, rendered with no cluster, again
 test-clusters: node_modules/.ready ## base on a cluster as strict as production ones, and a stack's cluster identity; under an hour
 	@$(local) test clusters
 
-test-drills: node_modules/.ready ## long scenarios: load, kills, destroy, upgrades, the gateway; on the local cluster, two to three hours
+test-drills: node_modules/.ready ## long scenarios: load, kills, destroy, upgrades, the gateway; on the local cluster, many hours
 	@$(local) test drills
 
 test-ha: node_modules/.ready ## base on three nodes that fail: lost, drained and restarted pods and nodes; two to three hours
