@@ -23,8 +23,8 @@ export const network = {
   services: "10.96.0.0/16",
   /** First address of `services`: that of the API server, for pods. */
   kubernetes: "10.96.0.1",
-  /** The provider network of `aio`, which has a route only while Open vSwitch runs. */
-  external: "172.24.4.0/24",
+  /** The provider networks of `aio` and of the bare metal test, which have routes only while their bridges are up. */
+  external: "172.24.4.0/23",
 } as const;
 
 /** One node: its processes, its addresses, its folder. */
