@@ -28,9 +28,27 @@ export function makeCgroups({ name }: Node): void {
     for (const file of unified() ? [] : ["cpuset.cpus", "cpuset.mems"])
       if (existsSync(join(folder, file))) write(join(folder, file), textOf(join(hierarchy, file)));
     // The usual weight would give all pods of a node together as much as one thread of the control plane beside them.
-    for (const [file, weight] of Object.entries({ "cpu.weight": "400", "cpu.shares": "4096" }))
-      if (existsSync(join(folder, file))) write(join(folder, file), weight);
+    setCpuWeight(folder, 4);
   }
+}
+
+const controlPlane = (): string => join(root, unified() ? "" : "cpu", "genestack-control-plane");
+
+/**
+ * Gives the control plane precedence over the nodes, as machines of its own would. Otherwise starting pods delay the API
+ * server by seconds, and operators lose their leases. Call it after `makeCgroups`, which enables the CPU controller.
+ */
+export function prioritizeControlPlane(pids: number[]): void {
+  const folder = controlPlane();
+  mkdirSync(folder, { recursive: true });
+  setCpuWeight(folder, 32);
+  for (const pid of pids) write(join(folder, "cgroup.procs"), String(pid));
+}
+
+/** The weight is a multiple of the default. */
+function setCpuWeight(folder: string, multiple: number): void {
+  for (const [file, usual] of Object.entries({ "cpu.weight": 100, "cpu.shares": 1024 }))
+    if (existsSync(join(folder, file))) write(join(folder, file), String(usual * multiple));
 }
 
 /** Groups of pods, deepest first, in every hierarchy: those of all nodes, or of one that is isolated. */
@@ -49,13 +67,14 @@ export const podProcesses = (node?: Node): number[] =>
     textOf(join(folder, "cgroup.procs")).split("\n").filter(Boolean).map(Number),
   );
 
-/** Removes the groups of pods once their processes are gone, which takes the kernel a moment. */
+/** Removes the groups of the cluster once their processes are gone, which takes the kernel a moment. */
 export async function removeCgroups(): Promise<void> {
   for (let round = 0; round < 20 && podCgroups().length > 0; round++) {
     for (const pid of podProcesses()) kill(pid);
     for (const folder of podCgroups()) remove(folder);
     if (podCgroups().length > 0) await sleep(0.2);
   }
+  remove(controlPlane());
 }
 
 /** Folders in a folder, which may be gone. */

@@ -5,6 +5,7 @@ import { logs } from "../../lib/paths";
 import { step } from "../../lib/progress";
 import { attempt } from "../../lib/run";
 import { pause } from "../tools";
+import { prioritizeControlPlane } from "./cgroups";
 import { clusterOptions, keepOptions } from "./cluster-options";
 import { startControlPlane } from "./control-plane";
 import { attachDisk, isFilled } from "./disk";
@@ -22,6 +23,15 @@ import { removeLeftovers, stopAll } from "./stop";
 import { startWorker } from "./worker";
 
 const pauseImage: ProgramImage = { reference: `${registry}/pause:1`, program: pause, user: "65535:65535" };
+
+const controlPlane = [
+  "etcd",
+  "kube-apiserver",
+  "kube-controller-manager",
+  "kube-scheduler",
+  "coredns",
+  "kube-proxy",
+];
 
 /**
  * Starts the cluster with its nodes, or what is missing of it; waits until they take pods, and after a stop until
@@ -50,6 +60,7 @@ export async function startCluster(
     await Promise.all([startRegistry(), startControlPlane(isolated)]);
     if (isolated) startNodePorts();
     await Promise.all([startServices(isolated), ...nodes.map((node) => startWorker(node, nodes))]);
+    if (isolated) prioritizeControlPlane(controlPlane.flatMap((name) => pidOf(name) ?? []));
   });
   const all = [await buildImage(pauseImage), ...images];
   await pushImages(all);
