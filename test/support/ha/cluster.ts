@@ -57,15 +57,16 @@ export async function nodeWithoutPrimary(): Promise<string> {
   return nodes.find((name) => name !== at)!;
 }
 
-/** Whether every pod that should run is ready, and none is in the way of its going. */
-export async function allPodsAreReady(): Promise<boolean> {
+/** For `eventually`: fails with the names of the pods that are unready or terminating. */
+export async function allPodsAreReady(): Promise<true> {
   const { items } = await kubectlJson<{ items: any[] }>("get", "pods", "--all-namespaces");
-  return (
-    items
-      // Of a Job that a lost node has ended, the failed pod stays beside the one that was made anew.
-      .filter(({ status }) => !["Succeeded", "Failed"].includes(status.phase))
-      .every((pod) => !pod.metadata.deletionTimestamp && isReady(pod))
-  );
+  const unready = items
+    // Of a Job that a lost node has ended, the failed pod stays beside the one that was made anew.
+    .filter(({ status }) => !["Succeeded", "Failed"].includes(status.phase))
+    .filter((pod) => pod.metadata.deletionTimestamp || !isReady(pod))
+    .map(({ metadata, spec }) => `${metadata.name} on ${spec.nodeName ?? "no node"}`);
+  if (unready.length > 0) throw new Error(`not ready: ${unready.join(", ")}`);
+  return true;
 }
 
 /** Gives an image of the local registry a second name on each node, and returns that: to Kubernetes it is another one. */
