@@ -103,6 +103,13 @@ const withoutUnused = (args: EnvoyGatewayArgs): Patch => ({
 /** Another installation in the cluster has another name. */
 const controllerName = (name: string) => `${group}/${name}`;
 
+/** The default is 1 s, and a single timeout takes an Envoy pod out of the load balancer: a load peak can remove them all. */
+const probeTimeouts = {
+  startupProbe: { timeoutSeconds: 10 },
+  readinessProbe: { timeoutSeconds: 10 },
+  livenessProbe: { timeoutSeconds: 10 },
+};
+
 /** Values of the chart gateway-helm. */
 const controllerValues = (name: string, args: EnvoyGatewayArgs): Values => ({
   global: { images: { envoyGateway: { image: args.images.controller, pullPolicy: "IfNotPresent" } } },
@@ -114,7 +121,16 @@ const controllerValues = (name: string, args: EnvoyGatewayArgs): Values => ({
   deployment: {
     replicas: args.replicas,
     priorityClassName: args.priorityClassName ?? "",
-    envoyGateway: { resources: { requests: { cpu: "10m", memory: "128Mi" }, limits: { memory: "1Gi" } } },
+    envoyGateway: {
+      // After a node is lost, the proxies route to its pods until the controller has updated them.
+      resources: {
+        requests: { cpu: args.replicas > 1 ? "100m" : "10m", memory: "128Mi" },
+        limits: { memory: "1Gi" },
+      },
+      ...probeTimeouts,
+      // The chart allows 30 s, which a start on a busy node exceeds.
+      startupProbe: { ...probeTimeouts.startupProbe, failureThreshold: 300 },
+    },
     pod: {
       // It looks for them when it starts.
       annotations: { "genestack.io/definitions": used(args).join(" ") },
@@ -174,15 +190,24 @@ const scheduling = ({ placement = {} }: EnvoyGatewayArgs): Values => ({
 const patchField = (patch?: EnvoyPatch): Values =>
   patch ? { patch: { type: "StrategicMerge", value: patch as JsonObject } } : {};
 
-/** EnvoyProxy takes one patch and has no field for the priority, so the caller's patch has to carry it. */
-function deploymentPatch({
-  priorityClassName,
-  deploymentPatch: given,
-}: EnvoyGatewayArgs): EnvoyPatch | undefined {
-  if (!priorityClassName) return given;
+/** EnvoyProxy takes one patch and has no fields for priority and probes, so the caller's patch has to carry them. */
+function deploymentPatch({ priorityClassName, deploymentPatch: given }: EnvoyGatewayArgs): EnvoyPatch {
   const template = given?.spec?.template as JsonObject | undefined;
-  const pod = { priorityClassName, ...(template?.spec as JsonObject | undefined) };
-  return { ...given, spec: { ...given?.spec, template: { ...template, spec: pod } } };
+  const pod = template?.spec as JsonObject | undefined;
+  const spec = {
+    ...(priorityClassName ? { priorityClassName } : {}),
+    ...pod,
+    containers: withProbeTimeouts((pod?.containers ?? []) as JsonObject[]),
+  };
+  return { ...given, spec: { ...given?.spec, template: { ...template, spec } } };
+}
+
+function withProbeTimeouts(containers: JsonObject[]): JsonObject[] {
+  const names = ["envoy", "shutdown-manager"];
+  return [
+    ...names.map((name) => ({ name, ...probeTimeouts, ...containers.find((given) => given.name === name) })),
+    ...containers.filter(({ name }) => !names.includes(name as string)),
+  ];
 }
 
 const classObject = (name: string) => ({

@@ -62,7 +62,11 @@ export function operatorValues(
     image: { ...splitImage(args.image), pullPolicy: "IfNotPresent" },
     ha: { enabled: several, replicas: args.replicas },
     pdb: { enabled: several, maxUnavailable: 1 },
-    resources: { requests: { cpu: "10m", memory: "64Mi" }, limits: { memory: memoryLimit } },
+    // A leader that is starved of CPU loses its lease, and failovers happen when nodes are busiest.
+    resources: {
+      requests: { cpu: several ? "100m" : "10m", memory: "64Mi" },
+      limits: { memory: memoryLimit },
+    },
     podSecurityContext: {
       runAsNonRoot: true,
       runAsUser: 65532,

@@ -124,6 +124,8 @@ const galera = {
   galera: {
     enabled: true,
     primary: { autoFailover: true },
+    // It answers MariaDB's probes and the proxies' checks. Without a request, a busy MariaDB starves it and looks dead.
+    agent: { resources: { requests: { cpu: "100m" } } },
     // A copy for a server that has lost its data blocks nothing, so the one that gives it stays in service.
     sst: "mariabackup",
     availableWhenDonor: true,

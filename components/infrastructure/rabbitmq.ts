@@ -140,11 +140,27 @@ function apart(name: string) {
   };
 }
 
+/**
+ * The operator's check, without its timeout of 5 s. On a busy node rabbitmqctl takes longer, and it outlives a probe that
+ * times out: the copies pile up and starve the broker.
+ */
+const startupProbe = {
+  exec: {
+    command: ["sh", "-c", `test "$(rabbitmqctl eval 'rabbit_nodes:reached_target_cluster_size().')" = true`],
+  },
+  initialDelaySeconds: 10,
+  periodSeconds: 10,
+  timeoutSeconds: 120,
+  failureThreshold: 60,
+};
+
 /** What the operator has no fields for. */
-const podSpec = ({ priorityClassName }: QueueArgs) => ({
+const podSpec = ({ priorityClassName, replicas }: QueueArgs) => ({
   containers: [
     {
       name: "rabbitmq",
+      // Changing the probe of a single node would cost existing clouds an outage.
+      ...(replicas > 1 ? { startupProbe } : {}),
       // A broker whose disk was full serves clients afterwards, but no queue: what replicates these has ended, and with it
       // the file of its log is closed.
       livenessProbe: {

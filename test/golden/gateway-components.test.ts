@@ -80,6 +80,22 @@ test("Envoy scales down only after an hour of low load", async () => {
   assert.equal(envoyHpa.behavior.scaleDown.stabilizationWindowSeconds, 3600);
 });
 
+const timeout = { timeoutSeconds: 10 };
+const probes = { startupProbe: timeout, readinessProbe: timeout, livenessProbe: timeout };
+
+test("A patch of Envoy's containers keeps the probe timeouts that it does not override", async () => {
+  const sidecar = { name: "logs", image: "logs:1" };
+  const containers = [sidecar, { name: "envoy", livenessProbe: null }];
+  const { envoyDeployment } = await chartValues({
+    deploymentPatch: { spec: { template: { spec: { containers } } } },
+  });
+  assert.deepEqual(envoyDeployment.patch.value.spec.template.spec.containers, [
+    { name: "envoy", ...probes, livenessProbe: null },
+    { name: "shutdown-manager", ...probes },
+    sidecar,
+  ]);
+});
+
 test("Envoy gets the cluster domain, placement and patches, and keeps its priority and tolerations", async () => {
   const servicePatch = { metadata: { annotations: { "metallb.io/address-pool": "public" } } };
   const { domain, envoyService, envoyDeployment } = await chartValues({
@@ -95,6 +111,10 @@ test("Envoy gets the cluster domain, placement and patches, and keeps its priori
   assert.deepEqual(envoyDeployment.patch.value.spec.template.spec, {
     priorityClassName: "high",
     dnsPolicy: "Default",
+    containers: [
+      { name: "envoy", ...probes },
+      { name: "shutdown-manager", ...probes },
+    ],
   });
   assert.deepEqual(envoyDeployment.pod.nodeSelector, placement.nodeSelector);
   assert.deepEqual(
