@@ -372,6 +372,10 @@ spec:
       exit "$code"
     - mariadb
   galera:
+    agent:
+      resources:
+        requests:
+          cpu: 100m
     availableWhenDonor: true
     config:
       reuseStorageVolume: true

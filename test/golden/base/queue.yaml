@@ -117,6 +117,16 @@ spec:
                   periodSeconds: 30
                   timeoutSeconds: 20
                 name: rabbitmq
+                startupProbe:
+                  exec:
+                    command:
+                      - sh
+                      - -c
+                      - test "$(rabbitmqctl eval 'rabbit_nodes:reached_target_cluster_size().')" = true
+                  failureThreshold: 60
+                  initialDelaySeconds: 10
+                  periodSeconds: 10
+                  timeoutSeconds: 120
             priorityClassName: openstack-infrastructure
   persistence:
     storage: 20Gi

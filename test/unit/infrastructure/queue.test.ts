@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import * as pulumi from "@pulumi/pulumi";
 import { Queue, type QueueAccount, type QueueArgs } from "../../../components/infrastructure";
@@ -40,6 +41,15 @@ test("three brokers lie on three nodes and go one at a time", async () => {
   const [term] = spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution;
   assert.equal(term.labelSelector.matchLabels["app.kubernetes.io/name"], "rabbitmq");
   assert.equal(spec.terminationGracePeriodSeconds, 3600);
+});
+
+test("A clustered node passes its startup probe only at the target cluster size", async () => {
+  const { spec } = await cluster({ replicas: 3 });
+  const { exec, timeoutSeconds } = spec.override.statefulSet.spec.template.spec.containers[0].startupProbe;
+  const [shell, flag, script] = exec.command;
+  const status = (body: string) => spawnSync(shell, [flag, `rabbitmqctl() { ${body}; }; ${script}`]).status;
+  assert.deepEqual(["echo true", "echo false", "return 69"].map(status), [0, 1, 1]);
+  assert.ok(timeoutSeconds >= 60);
 });
 
 test("pods of the namespace monitoring reach the metrics, and nothing else", async () => {
