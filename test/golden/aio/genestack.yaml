@@ -141,7 +141,7 @@ spec:
               port: 8081
             periodSeconds: 20
             successThreshold: 1
-            timeoutSeconds: 1
+            timeoutSeconds: 10
           name: envoy-gateway
           ports:
             - containerPort: 18000
@@ -158,7 +158,7 @@ spec:
               port: 8081
             periodSeconds: 10
             successThreshold: 1
-            timeoutSeconds: 1
+            timeoutSeconds: 10
           resources:
             limits:
               memory: 1Gi
@@ -178,13 +178,13 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           startupProbe:
-            failureThreshold: 30
+            failureThreshold: 300
             httpGet:
               path: /healthz
               port: 8081
             periodSeconds: 1
             successThreshold: 1
-            timeoutSeconds: 1
+            timeoutSeconds: 10
           volumeMounts:
             - mountPath: /config
               name: envoy-gateway-config
@@ -321,6 +321,21 @@ data:
                 spec:
                   template:
                     spec:
+                      containers:
+                      - livenessProbe:
+                          timeoutSeconds: 10
+                        name: envoy
+                        readinessProbe:
+                          timeoutSeconds: 10
+                        startupProbe:
+                          timeoutSeconds: 10
+                      - livenessProbe:
+                          timeoutSeconds: 10
+                        name: shutdown-manager
+                        readinessProbe:
+                          timeoutSeconds: 10
+                        startupProbe:
+                          timeoutSeconds: 10
                       priorityClassName: openstack-infrastructure
             pod:
               tolerations:
