@@ -140,6 +140,9 @@ function apart(name: string) {
   };
 }
 
+/** After a failed probe, the preStop hook can wait for the broken node for the pod's whole grace period, an hour. */
+const promptRestart = { terminationGracePeriodSeconds: 20 };
+
 /**
  * The operator's check, without its timeout of 5 s. On a busy node rabbitmqctl takes longer, and it outlives a probe that
  * times out: the copies pile up and starve the broker.
@@ -152,6 +155,7 @@ const startupProbe = {
   periodSeconds: 10,
   timeoutSeconds: 120,
   failureThreshold: 60,
+  ...promptRestart,
 };
 
 /** What the operator has no fields for. */
@@ -166,6 +170,7 @@ const podSpec = ({ priorityClassName, replicas }: QueueArgs) => ({
       livenessProbe: {
         exec: { command: ["sh", "-c", "ls -l /proc/[0-9]*/fd 2>/dev/null | grep -q '/quorum/.*[.]wal'"] },
         ...{ periodSeconds: 30, timeoutSeconds: 20, failureThreshold: 3 },
+        ...(replicas > 1 ? promptRestart : {}),
       },
     },
   ],

@@ -52,6 +52,12 @@ test("A clustered node passes its startup probe only at the target cluster size"
   assert.ok(timeoutSeconds >= 60);
 });
 
+test("A node that fails a probe restarts without the pod's long grace period", async () => {
+  const { spec } = await cluster({ replicas: 3 });
+  const { startupProbe, livenessProbe } = spec.override.statefulSet.spec.template.spec.containers[0];
+  for (const probe of [startupProbe, livenessProbe]) assert.ok(probe.terminationGracePeriodSeconds <= 30);
+});
+
 test("pods of the namespace monitoring reach the metrics, and nothing else", async () => {
   const { named } = await record((opts) => void new Queue("rabbitmq", args, opts));
   const rules = named("rabbitmq-networkpolicy").inputs.spec.ingress.filter(
