@@ -233,6 +233,16 @@ export const servicePolicy = ({ name, namespace }: GatewayReference) => ({
     // Kubernetes leads to pods of a lost node for most of a minute. The default is ten seconds, and no further try.
     timeout: { tcp: { connectTimeout: "3s" } },
     retry: { numRetries: 3, retryOn: { triggers: ["connect-failure"] } },
+    // Uploads are too large to be retried, so a pod is avoided after its first failed connection. Its 5xx responses do not count.
+    healthCheck: {
+      passive: {
+        splitExternalLocalOriginErrors: true,
+        consecutiveLocalOriginFailures: 1,
+        consecutive5XxErrors: 0,
+        baseEjectionTime: "30s",
+        maxEjectionPercent: 50,
+      },
+    },
     circuitBreaker: {
       maxConnections: maxRequests,
       maxPendingRequests: maxRequests,
