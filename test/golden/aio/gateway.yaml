@@ -56,6 +56,13 @@ spec:
     maxConnections: 10000
     maxParallelRequests: 10000
     maxPendingRequests: 10000
+  healthCheck:
+    passive:
+      baseEjectionTime: 30s
+      consecutive5XxErrors: 0
+      consecutiveLocalOriginFailures: 1
+      maxEjectionPercent: 50
+      splitExternalLocalOriginErrors: true
   retry:
     numRetries: 3
     retryOn:

@@ -115,6 +115,7 @@ spec:
                       - ls -l /proc/[0-9]*/fd 2>/dev/null | grep -q '/quorum/.*[.]wal'
                   failureThreshold: 3
                   periodSeconds: 30
+                  terminationGracePeriodSeconds: 20
                   timeoutSeconds: 20
                 name: rabbitmq
                 startupProbe:
@@ -126,6 +127,7 @@ spec:
                   failureThreshold: 60
                   initialDelaySeconds: 10
                   periodSeconds: 10
+                  terminationGracePeriodSeconds: 20
                   timeoutSeconds: 120
             priorityClassName: openstack-infrastructure
   persistence:
