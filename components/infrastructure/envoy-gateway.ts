@@ -202,6 +202,7 @@ function deploymentPatch({ priorityClassName, deploymentPatch: given }: EnvoyGat
   return { ...given, spec: { ...given?.spec, template: { ...template, spec } } };
 }
 
+/** Not `strategicMerge`: the result is still a patch, so the caller's nulls and directives must remain. */
 function withProbeTimeouts(containers: JsonObject[]): JsonObject[] {
   const names = ["envoy", "shutdown-manager"];
   return [

@@ -61,7 +61,7 @@ export async function nodeWithoutPrimary(): Promise<string> {
 export async function allPodsAreReady(): Promise<true> {
   const { items } = await kubectlJson<{ items: any[] }>("get", "pods", "--all-namespaces");
   const unready = items
-    // Of a Job that a lost node has ended, the failed pod stays beside the one that was made anew.
+    // After a node failure, a Job's failed pod remains next to its replacement.
     .filter(({ status }) => !["Succeeded", "Failed"].includes(status.phase))
     .filter((pod) => pod.metadata.deletionTimestamp || !isReady(pod))
     .map(({ metadata, spec }) => `${metadata.name} on ${spec.nodeName ?? "no node"}`);
