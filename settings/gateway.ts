@@ -40,6 +40,15 @@ const envoyPatch = z
   })
   .optional();
 
+/** The part of a Deployment's patch into which the stack merges its own fields. */
+const podPatch = z.object({ containers: z.array(z.object({})).nullish() });
+const mergedFields = z.object({ template: z.object({ spec: podPatch.nullish() }).nullish() }).optional();
+
+const deploymentPatch = envoyPatch.superRefine((patch, context) => {
+  for (const issue of mergedFields.safeParse(patch?.spec).error?.issues ?? [])
+    context.addIssue({ ...issue, path: ["spec", ...issue.path] });
+});
+
 /** Settings of the Envoy Gateway that the stack installs. */
 const envoyGateway = {
   /** Whether the load balancer sends a PROXY protocol header with the client's address. */
@@ -49,7 +58,7 @@ const envoyGateway = {
   /** Patches for the controller's chart. */
   controller: z.strictObject({ patches }).optional(),
   /** Strategic merge patches for the Service and the Deployment that the controller creates. */
-  envoy: z.strictObject({ service: envoyPatch, deployment: envoyPatch }).optional(),
+  envoy: z.strictObject({ service: envoyPatch, deployment: deploymentPatch }).optional(),
 };
 
 const ownGateway = z

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { HelmChart, type JsonObject, type Patch, registerObject, type Values } from "../chart";
+import { isObject } from "../chart/json";
 import { vendoredChart } from "./charts";
 import { createDefinitions } from "./definitions";
 import type { GatewayReference } from "./gateway";
@@ -206,9 +207,17 @@ function deploymentPatch({ priorityClassName, deploymentPatch: given }: EnvoyGat
 function withProbeTimeouts(containers: JsonObject[]): JsonObject[] {
   const names = ["envoy", "shutdown-manager"];
   return [
-    ...names.map((name) => ({ name, ...probeTimeouts, ...containers.find((given) => given.name === name) })),
+    ...names.map((name) => containerPatch(containers.find((given) => given.name === name) ?? { name })),
     ...containers.filter(({ name }) => !names.includes(name as string)),
   ];
+}
+
+function containerPatch(container: JsonObject): JsonObject {
+  const probes = Object.entries(probeTimeouts).map(([field, timeout]) => {
+    const { [field]: probe = {} } = container;
+    return [field, isObject(probe) ? { ...timeout, ...probe } : probe] as const;
+  });
+  return { ...container, ...Object.fromEntries(probes) };
 }
 
 const classObject = (name: string) => ({

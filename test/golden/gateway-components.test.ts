@@ -85,12 +85,12 @@ const probes = { startupProbe: timeout, readinessProbe: timeout, livenessProbe: 
 
 test("A patch of Envoy's containers keeps the probe timeouts that it does not override", async () => {
   const sidecar = { name: "logs", image: "logs:1" };
-  const containers = [sidecar, { name: "envoy", livenessProbe: null }];
+  const containers = [sidecar, { name: "envoy", livenessProbe: null, readinessProbe: { periodSeconds: 2 } }];
   const { envoyDeployment } = await chartValues({
     deploymentPatch: { spec: { template: { spec: { containers } } } },
   });
   assert.deepEqual(envoyDeployment.patch.value.spec.template.spec.containers, [
-    { name: "envoy", ...probes, livenessProbe: null },
+    { name: "envoy", ...probes, livenessProbe: null, readinessProbe: { ...timeout, periodSeconds: 2 } },
     { name: "shutdown-manager", ...probes },
     sidecar,
   ]);
@@ -138,13 +138,25 @@ test("HTTP-01 solver pods get the placement, and no pod template without one", a
   assert.equal(await template({ placement: {} }), undefined);
 });
 
+const read = (gateway: object) =>
+  readSettings({
+    "genestack:footprint": "aio",
+    "genestack:domain": "cloud.example.org",
+    "genestack:gateway": JSON.stringify({ certificate: { secret: "tls" }, ...gateway }),
+  }).gateway;
+
+test("A malformed pod template in Envoy's patch is refused with its key", () => {
+  const withPod = (spec: unknown) => () => read({ envoy: { deployment: { spec: { template: { spec } } } } });
+  assert.throws(
+    withPod({ containers: { name: "envoy" } }),
+    /template\.spec\.containers: .*must be of type array/,
+  );
+  assert.throws(withPod({ containers: [null] }), /containers\.0: is null, must be of type object/);
+  assert.throws(withPod("envoy"), /template\.spec: is "envoy", must be of type object/);
+  assert.doesNotThrow(withPod({ containers: [{ name: "envoy" }], dnsPolicy: "Default" }));
+});
+
 test("settings of Envoy Gateway are refused together with another GatewayClass", () => {
-  const read = (gateway: object) =>
-    readSettings({
-      "genestack:footprint": "aio",
-      "genestack:domain": "cloud.example.org",
-      "genestack:gateway": JSON.stringify({ certificate: { secret: "tls" }, ...gateway }),
-    }).gateway;
   assert.deepEqual(read({ proxyProtocol: true }), { certificate: { secret: "tls" }, proxyProtocol: true });
   assert.throws(
     () => read({ class: "cilium", proxyProtocol: true }),
