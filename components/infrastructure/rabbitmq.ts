@@ -42,6 +42,9 @@ export const amqpPort = ({ certificate }: Pick<QueueArgs, "certificate">): numbe
 /** While clients are replaced, there are those with TLS and those without. */
 const both = (port: keyof typeof ports.tls) => [ports.plain[port], ports.tls[port]];
 
+/** AMQP without and with TLS. */
+export const amqpPorts: number[] = both("amqp");
+
 /** Port of the metrics, which ask for no password. */
 export const metricsPort = 15692;
 
@@ -194,7 +197,7 @@ function disruptionBudget(name: string, args: QueueArgs): KubeObject {
 /** AMQP is open to any source; operators and Prometheus reach their ports, and the RabbitMQ nodes each other. */
 function networkPolicy(name: string, args: QueueArgs): KubeObject {
   const pods = podLabels(name);
-  const amqp = both("amqp").map((port) => ({ port }));
+  const amqp = amqpPorts.map((port) => ({ port }));
   return {
     apiVersion: "networking.k8s.io/v1",
     kind: "NetworkPolicy",

@@ -1,4 +1,5 @@
 import { apiPorts } from "../../releases/services";
+import { amqpPorts } from "../infrastructure/rabbitmq";
 import type { Egress, ServiceDescription, WebAccess } from "./description";
 import { limitsEgress } from "./limits";
 import type { Surroundings } from "./surroundings";
@@ -26,7 +27,8 @@ function namespacePorts(
 ): number[] {
   const ports = [
     ...(database ? [database.port] : []),
-    ...(queue ? [queue.port] : []),
+    // When internalTls changes, old pods still use the other port, and oslo.messaging cannot shut down while it is disconnected.
+    ...(queue ? [...amqpPorts, queue.port] : []),
     ...cache.servers.map((server) => Number(server.split(":")[1])),
     ...(keystone ? [Number(new URL(keystone.internalUrl).port)] : []),
     ...Object.values(workloads).flatMap(({ port }) => port ?? []),

@@ -35,3 +35,9 @@ test("public endpoints are reached at the port of the gateway's pods", () => {
   assert.deepEqual(added({ callsGateway: true }), []);
   assert.deepEqual(added({}, { gateway }), []);
 });
+
+test("switching RabbitMQ to or from TLS closes no port that running pods use", () => {
+  const rulesWith = (port: number) =>
+    egressRules(description(), around({ queue: { ...around().queue!, port } }));
+  assert.deepEqual(rulesWith(5671), rulesWith(5672));
+});

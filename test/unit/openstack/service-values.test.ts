@@ -224,7 +224,7 @@ test("a default of memory gives way to a setting that it would contradict", () =
 
 test("pods may connect to the servers that they use, in the namespace, and to the service's own ports", () => {
   assert.deepEqual(valuesOf({ egress: [443] }).egress, [
-    ...[3306, 5672, 11211, 5000, 8774].map((port) => ({ port, namespace: "openstack" })),
+    ...[3306, 5672, 5671, 11211, 5000, 8774].map((port) => ({ port, namespace: "openstack" })),
     { port: 443 },
   ]);
   assert.deepEqual(valuesOf({}, { queue: undefined, keystone: undefined }).egress, [
