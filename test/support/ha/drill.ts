@@ -69,10 +69,19 @@ async function failAndMend(
   }
 }
 
+/** Each distinct error, with the seconds after the fault at which its first and last call began. */
+function reasonsOf(client: Loop, start: number): string[] {
+  const failed = failures(client, start);
+  return [...new Set(failed.map(({ error }) => error))].map((error) => {
+    const times = failed
+      .filter((call) => call.error === error)
+      .map((call) => Math.round((call.start - start) / 1000));
+    return `${client.name}, ${times[0]} to ${times.at(-1)} s: ${error}`;
+  });
+}
+
 async function judge(loops: Loop[], writer: Writer, publisher: Publisher, start: number) {
-  const reasons = (of: Loop[]) => [
-    ...new Set(of.flatMap((one) => failures(one, start).map(({ error }) => `${one.name}: ${error}`))),
-  ];
+  const reasons = (of: Loop[]) => of.flatMap((one) => reasonsOf(one, start));
   const byName = <T>(value: (loop: Loop) => T) =>
     Object.fromEntries(loops.map((one): [string, T] => [one.name, value(one)]));
   return {
