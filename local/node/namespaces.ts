@@ -98,6 +98,8 @@ const executableOf = (pid: number) => basename(readlinkSync(`/proc/${pid}/exe`))
 /** Puts an isolated node's cable into the bridge. */
 export async function connect({ name, pods, address }: Node): Promise<void> {
   await run("ip", ["link", "set", name, "master", network.bridge, "up"]);
+  // A NodePort on the machine's address can DNAT a connection back to the node that it came from.
+  await run("ip", ["link", "set", name, "type", "bridge_slave", "hairpin", "on"]);
   await run("ip", ["route", "replace", pods, "via", address]);
 }
 
