@@ -147,8 +147,15 @@ const controllerValues = (name: string, args: EnvoyGatewayArgs): Values => ({
   certgen: { job: { ttlSecondsAfterFinished: null } },
 });
 
+/**
+ * Time for a load balancer's health checks to notice a terminating proxy. By default Envoy fails its readiness probe at
+ * once, and under externalTrafficPolicy Local, kube-proxy then drops the connections that still arrive at its node.
+ */
+const deregistrationDelay = "30s";
+
 /** https://gateway.envoyproxy.io/docs/api/extension_types/#envoyproxyspec */
 const proxies = (args: EnvoyGatewayArgs): Values => ({
+  shutdown: { healthCheckFailureDelay: deregistrationDelay, minDrainDuration: deregistrationDelay },
   provider: {
     type: "Kubernetes",
     kubernetes: {

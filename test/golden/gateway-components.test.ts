@@ -66,6 +66,7 @@ async function chartValues(given: Partial<EnvoyGatewayArgs>) {
   const { values } = charts.find(({ path }) => path.includes("gateway-helm"))!;
   return {
     domain: values.kubernetesClusterDomain,
+    shutdown: values.config.envoyGateway.envoyProxy.shutdown,
     ...values.config.envoyGateway.envoyProxy.provider.kubernetes,
   };
 }
@@ -73,6 +74,11 @@ async function chartValues(given: Partial<EnvoyGatewayArgs>) {
 test("Envoy's Service preserves the client's address by default", async () => {
   const { envoyService } = await chartValues({});
   assert.deepEqual(envoyService, { type: "LoadBalancer", externalTrafficPolicy: "Local" });
+});
+
+test("A terminating Envoy stays ready until the load balancer has removed its node", async () => {
+  const { shutdown } = await chartValues({});
+  assert.deepEqual(shutdown, { healthCheckFailureDelay: "30s", minDrainDuration: "30s" });
 });
 
 test("Envoy scales down only after an hour of low load", async () => {

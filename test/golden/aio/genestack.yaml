@@ -375,6 +375,9 @@ data:
             externalTrafficPolicy: Local
             type: LoadBalancer
         type: Kubernetes
+      shutdown:
+        healthCheckFailureDelay: 30s
+        minDrainDuration: 30s
     extensionApis: {}
     gateway:
       controllerName: gateway.envoyproxy.io/genestack
