@@ -17,7 +17,7 @@ import { makePki } from "./pki";
 import { podsRunAgain } from "./pods";
 import { pidOf, processesOf, processNames } from "./process";
 import { forgetOldImages, pushImages, startRegistry } from "./registry";
-import { startNodePorts, startServices } from "./services";
+import { startHealthChecks, startNodePorts, startServices } from "./services";
 import { shareFolders } from "./shared-folders";
 import { removeLeftovers, stopAll } from "./stop";
 import { startWorker } from "./worker";
@@ -31,6 +31,7 @@ const controlPlane = [
   "kube-scheduler",
   "coredns",
   "kube-proxy",
+  "health-checks",
 ];
 
 /**
@@ -58,7 +59,10 @@ export async function startCluster(
     for (const node of nodes) if (!node.isolated) await shareFolders(node, !stopped);
     await makePki(nodes, options.clusterDomain);
     await Promise.all([startRegistry(), startControlPlane(isolated)]);
-    if (isolated) startNodePorts();
+    if (isolated) {
+      startNodePorts();
+      startHealthChecks();
+    }
     await Promise.all([startServices(isolated), ...nodes.map((node) => startWorker(node, nodes))]);
     if (isolated) prioritizeControlPlane(controlPlane.flatMap((name) => pidOf(name) ?? []));
   });

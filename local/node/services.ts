@@ -64,6 +64,11 @@ export function startNodePorts(): void {
   ]);
 }
 
+export function startHealthChecks(): void {
+  const main = join(__dirname, "health-checks", "main.ts");
+  startProcess("health-checks", process.execPath, ["--require", require.resolve("tsx/cjs"), main]);
+}
+
 /** Where kubeadm publishes the Corefile, and clients look for the cluster domain. CoreDNS does not read this copy. */
 const dnsConfigMap = (Corefile: string): object => ({
   apiVersion: "v1",
