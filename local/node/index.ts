@@ -32,6 +32,7 @@ const controlPlane = [
   "coredns",
   "kube-proxy",
   "health-checks",
+  "object-store",
 ];
 
 /**

@@ -57,7 +57,8 @@ spec:
             periodSeconds: 20
             timeoutSeconds: 5
           resources:
-            requests: { cpu: 10m, memory: 32Mi }
+            # Every query passes through it, and on a busy node its wait for a CPU depends on this request.
+            requests: { cpu: 100m, memory: 32Mi }
             limits:
               # Two buffers of 16 KiB for each session.
               memory: {{ add (div (mul .Values.connections 32) 1024) 64 }}Mi
