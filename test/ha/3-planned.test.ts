@@ -60,6 +60,14 @@ test("All workloads are restarted one after the other, and nobody notices", asyn
 const change = (title: string, settings: Overlay) =>
   drill({ title, act: () => up(settings, "base"), settings });
 
+/** Asserts only after the revert, because the next test begins with the settings of the stack file. */
+async function changeAndRevert(title: string, settings: Overlay): Promise<void> {
+  const changed = await change(title, settings);
+  const reverted = await change(`${title} back`, {});
+  nobodyNotices(changed);
+  nobodyNotices(reverted);
+}
+
 test("`pulumi up` changes an option of each service and takes it back, and nobody notices", async () => {
   const debug = (file: string) => ({ config: { [file]: { DEFAULT: { debug: true } } } });
   const settings = {
@@ -67,8 +75,7 @@ test("`pulumi up` changes an option of each service and takes it back, and nobod
     "genestack:glance": debug("glance-api.conf"),
     "genestack:placement": debug("placement.conf"),
   };
-  nobodyNotices(await change("an option of each service changed", settings));
-  nobodyNotices(await change("an option of each service changed back", {}));
+  await changeAndRevert("an option of each service changed", settings);
 });
 
 test("`pulumi up` gives each service another image, and back, and nobody notices", async () => {
@@ -78,6 +85,5 @@ test("`pulumi up` gives each service another image, and back, and nobody notices
     "genestack:glance": { image },
     "genestack:placement": { image },
   };
-  nobodyNotices(await change("image of each service changed", settings));
-  nobodyNotices(await change("image of each service changed back", {}));
+  await changeAndRevert("image of each service changed", settings);
 });
