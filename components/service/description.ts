@@ -254,7 +254,7 @@ export interface Claim {
 
 /**
  * An API served by uwsgi. `application` is `module:function`, where the function makes the WSGI application: unlike the
- * scripts (until 2025.1) and the `<service>.wsgi` modules (since then) these functions are the same in all releases. Or
+ * scripts (until 2025.1) and the `<service>.wsgi` modules (since then) these functions are the same in most releases. Or
  * it is `config:/file`, a paste pipeline, or `module:variable=`, the application itself. `threads` of each process: one,
  * but for programs that mostly wait for the answers of others. `more`: arguments of uwsgi, which win over those here.
  */

@@ -126,7 +126,17 @@ export type NovaSurroundings = Pick<
     keystone: Pick<IdentityService, "internalUrl">;
     neutron: Pick<NovaArgs["neutron"], "metadataSecret">;
     internalTls?: object;
+    release?: string;
   };
+
+/** 2026.1 has removed the factory functions. */
+const wsgiApplications = (release = ""): Record<"api" | "metadata", string> =>
+  release < "2026.1"
+    ? {
+        api: "nova.api.openstack.compute.wsgi:init_application",
+        metadata: "nova.api.metadata.wsgi:init_application",
+      }
+    : { api: "nova.wsgi.osapi_compute:application=", metadata: "nova.wsgi.metadata:application=" };
 
 export function nova(args: NovaSurroundings) {
   const { region, keystone, compute, computeGroups, console = "novnc", neutron, workers = 1 } = args;
@@ -139,6 +149,7 @@ export function nova(args: NovaSurroundings) {
   const services = { region_name: region, valid_interfaces: ["internal"] };
   const consoleUrl = args.exposed?.novncproxy?.publicUrl ?? originOf("nova-novncproxy", novnc.port, args);
   const driver = computeOptions(compute);
+  const applications = wsgiApplications(args.release);
   const { programFiles, computeFiles, apiFiles } = fileLayout((args.patches ?? []).length > 0);
   const ofApis = ["nova.conf", ...apiFiles];
   const machines = args.bareMetal ? bareMetal(region, keystone.internalUrl, computeFiles) : undefined;
@@ -156,17 +167,14 @@ export function nova(args: NovaSurroundings) {
     workloads: {
       // No StatefulSets as the ones below: they take no messages but replies, and scale with their load.
       api: {
-        ...wsgi("nova.api.openstack.compute.wsgi:init_application", {
-          port: endpoints.api.port,
-          health: "/",
-        }),
+        ...wsgi(applications.api, { port: endpoints.api.port, health: "/" }),
         env: api("nova-api", ofApis),
         files: ofApis,
         dependsOn: ["StatefulSet/conductor", "StatefulSet/scheduler"],
       },
       // For Neutron's agents on the nodes. It has no address outside of the cluster, and believes who knows the secret.
       metadata: {
-        ...wsgi("nova.api.metadata.wsgi:init_application", { port: 8775, health: "/" }),
+        ...wsgi(applications.metadata, { port: 8775, health: "/" }),
         env: [...api("nova-metadata", ofApis), sharedSecret],
         files: ofApis,
         ...afterConductor,
