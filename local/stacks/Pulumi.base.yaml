@@ -4,7 +4,7 @@ config:
   genestack:domain: genestack.test
   genestack:gateway: { certificate: { authority: {} } }
   genestack:imageRegistry: genestack.local
-  # Without one node, those of all services have room on two; there are more pods when one takes as much as it does elsewhere.
+  # Small requests, so that nearly all pods fit on two nodes of two cores. Autoscaling starts at the same CPU use as in production.
   genestack:containers: { requests: { cpu: 40m, memory: 128Mi }, autoscaleAt: 400 }
   genestack:database: { memory: 1Gi, storage: { size: 5Gi } }
   genestack:queue: { memory: 1Gi, storage: { size: 2Gi } }
