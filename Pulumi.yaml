@@ -13,6 +13,9 @@ config:
     description: "Default sizes and replica counts: base for highly available production, aio for one small machine."
   genestack:domain:
     description: DNS domain of the public endpoints, or a node's IPv4 address to use NodePorts instead.
+  genestack:release:
+    description: OpenStack release of all services that do not set their own. If empty, each service's default release is used.
+    default: ""
   genestack:region:
     description: Name of the OpenStack region.
     default: RegionOne

@@ -1,5 +1,6 @@
 import { UserError } from "../lib/error";
 import { attempt, run } from "../lib/run";
+import { versions } from "../releases/versions";
 
 /** A record of Pulumi's: `pulumi stack history --json`. */
 export interface PulumiUpdate {
@@ -127,6 +128,8 @@ export function releasesIn(record: PulumiUpdate, defaults: ReleasesOf): Record<s
   const settings = settingsOf(record);
   const commit = record.environment["git.head"];
   const releases = { ...(commit ? defaults(commit) : {}) };
+  const cloudRelease = settings["genestack:release"];
+  if (cloudRelease) for (const service of Object.keys(versions)) releases[service] = cloudRelease;
   for (const [path, release] of Object.entries(settings)) {
     const [, service] = /^genestack:(\w+)\.release$/.exec(path) ?? [];
     if (service) releases[service] = release;

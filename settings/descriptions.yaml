@@ -10,6 +10,9 @@ footprint:
 domain:
   description: DNS domain of the public endpoints, or a node's IPv4 address to use NodePorts instead.
   example: cloud.example.org
+release:
+  description: OpenStack release of all services that do not set their own. If empty, each service's default release is used.
+  example: "2025.1"
 region:
   description: Name of the OpenStack region.
   example: dfw
@@ -277,7 +280,7 @@ cache.memory:
   example: 2048
 
 SERVICE.release:
-  description: OpenStack release.
+  description: OpenStack release. Overrides genestack:release.
   default: See each service
   example: "2025.1"
 SERVICE.image:

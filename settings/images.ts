@@ -5,7 +5,8 @@ import { installsCertManager, installsGateway } from "./gateway";
 import type { Settings } from "./schema";
 import { installedServices } from "./services";
 
-export { imageOf, releaseOf } from "../components/service/cloud-spec";
+export { imageOf } from "../components/service/cloud-spec";
+export { releaseOf } from "../releases/selection";
 
 /** The image whose programs save the databases; only Cinder's has a client of object stores. */
 export function backupImageOf(settings: Settings): string | undefined {

@@ -5,7 +5,7 @@ import { didYouMean } from "../lib/nearest";
 import { checkConfiguration, errorsOf, type Files, findingText } from "../releases/catalogue/check";
 import { checkPolicies } from "../releases/catalogue/check-policies";
 import { translateConfiguration } from "../releases/catalogue/translate";
-import { versions } from "../releases/versions";
+import { releaseOf } from "../releases/selection";
 import { coerce, remedyFor } from "./coerce";
 import { footprints, type Spec } from "./footprints";
 import { requirements, schema, type Settings, type SettingsInput } from "./schema";
@@ -84,11 +84,8 @@ function withTypes(
   input: Record<string, unknown>,
   draft: Draft<Spec>,
 ): unknown {
-  const {
-    release = versions[service],
-    config,
-    computeGroups,
-  } = draft.settings[service] as Partial<Settings["nova"]>;
+  const release = releaseOf(draft.settings, service);
+  const { config, computeGroups } = draft.settings[service] as Partial<Settings["nova"]>;
   const typed = (part: Files, defaults: Files) =>
     translateConfiguration({ service, release, config: part, defaults });
   const result = { ...(input[service] as object) };
@@ -162,7 +159,8 @@ function wrongConfig(
 ): string[] {
   const own = draft.settings[service];
   if (!own) return [];
-  const { release = versions[service], config = {}, unchecked } = own;
+  const release = releaseOf(draft.settings, service);
+  const { config = {}, unchecked } = own;
   const findings = checkConfiguration({
     service,
     release,
@@ -181,7 +179,8 @@ function wrongConfig(
 function wrongPolicies({ name: service }: ServiceDefinition<Spec>, draft: Draft<Spec>): string[] {
   const own = draft.settings[service];
   if (!own) return [];
-  const { release = versions[service], config, policies = {} } = own;
+  const release = releaseOf(draft.settings, service);
+  const { config, policies = {} } = own;
   return errorsOf(checkPolicies({ service, release, policies, config })).map(
     (finding) => `genestack:${service}.policies: ${findingText(finding)}`,
   );

@@ -47,6 +47,10 @@ const imageRegistryLogin = z
 export const schema = z.strictObject({
   footprint: z.enum(["base", "aio"]),
   domain: hostName,
+  release: z
+    .string()
+    .regex(/^(20[0-9]{2}\.[12])?$/, "an OpenStack release such as 2025.1")
+    .default(""),
   region: z
     .string()
     .regex(/^[A-Za-z0-9][A-Za-z0-9._-]*$/, "letters, digits, dots, dashes")

@@ -30,7 +30,8 @@ export async function checkStackFile(path: string, { config }: Tree): Promise<Ch
     }));
     if (!Object.hasOwn(versions, key)) return { options: 0, findings, notes: [] };
     const settings = isTree(input[key]) ? input[key] : {};
-    const release = typeof settings.release === "string" ? settings.release : versions[key as Component];
+    const named = settings.release ?? input.release;
+    const release = typeof named === "string" && named !== "" ? named : versions[key as Component];
     return {
       subject: { known: catalogue.service(key)!, release },
       options: countOptions(settings.config),

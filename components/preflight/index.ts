@@ -12,6 +12,7 @@ import { imageFindings } from "./images";
 import { checkMonitoring } from "./monitoring";
 import { checkNetworkPlugin } from "./network-plugin";
 import { checkNodes } from "./nodes";
+import { releaseWarnings } from "./releases";
 import { checkStorage } from "./storage";
 import { checkTables, checkUpgradePaths } from "./tables";
 
@@ -80,6 +81,7 @@ export async function preflight(
   flags: string[] | undefined,
   isPrepared: boolean,
 ): Promise<Cluster | undefined> {
+  for (const warning of releaseWarnings(chosen.settings)) void pulumi.log.warn(warning);
   const cluster = flags && (await reachable(chosen, flags));
   const isFirst = !cluster || cluster.claims.length === 0;
   const findings = await (cluster ? findingsOn(cluster, chosen) : imageFindings(chosen.settings));

@@ -1,11 +1,13 @@
 import { images, pinned } from "../../releases/images";
-import { type Component, versions } from "../../releases/versions";
+import { releaseOf } from "../../releases/selection";
+import type { Component } from "../../releases/versions";
 import type { Claim } from "./description";
 import type { ServiceSettings } from "./settings";
 
 /** The settings that any service may read. */
 export interface CloudSettings extends Record<Component, ServiceSettings> {
   footprint: "base" | "aio";
+  release: string;
   domain: string;
   clusterDomain: string;
   imageRegistry: string;
@@ -25,10 +27,6 @@ export interface CloudSpec<Settings = object, Footprint = object> {
   settings: CloudSettings & Settings;
   footprint: CloudFootprint & Footprint;
 }
-
-/** The OpenStack release that a service is deployed at. */
-export const releaseOf = (settings: CloudSettings, service: Component): string =>
-  settings[service].release ?? versions[service];
 
 /** The image that a service is deployed with. */
 export function imageOf(settings: CloudSettings, service: Component): string {

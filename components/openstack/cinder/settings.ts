@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { checkConfiguration, errorsOf, type Files, findingText } from "../../../releases/catalogue/check";
-import { versions } from "../../../releases/versions";
+import { releaseOf } from "../../../releases/selection";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { Draft } from "../../service/definition";
 import { serviceSettings } from "../../service/settings";
@@ -38,7 +38,7 @@ export function backendOptions(draft: Draft<CinderSpec>): Files {
 
 /** Mistakes in the options of backends of type `driver`. */
 export function wrongDriverOptions(draft: Draft<CinderSpec>): string[] {
-  const release = draft.settings.cinder?.release ?? versions.cinder;
+  const release = releaseOf(draft.settings, "cinder");
   const defaults = backendOptions(draft);
   return Object.entries(backendsOf(draft)).flatMap(([name, backend]) => {
     if (backend.type !== "driver") return [];

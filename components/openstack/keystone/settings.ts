@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { checkConfiguration, errorsOf, findingText } from "../../../releases/catalogue/check";
-import { versions } from "../../../releases/versions";
+import { releaseOf } from "../../../releases/selection";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { Draft } from "../../service/definition";
 import { serviceSettings } from "../../service/settings";
@@ -15,7 +15,8 @@ export type KeystoneSpec = CloudSpec<{ keystone: z.output<typeof keystoneSetting
 
 /** Mistakes in the options of LDAP domains. */
 export function wrongDomainOptions({ settings }: Draft<KeystoneSpec>): string[] {
-  const { release = versions.keystone, config = {}, domains = {} } = settings.keystone ?? {};
+  const release = releaseOf(settings, "keystone");
+  const { config = {}, domains = {} } = settings.keystone ?? {};
   const inDatabase = config["keystone.conf"]?.identity?.domain_configurations_from_database === true;
   return Object.entries(domains).flatMap(([domain, { ldap, identity = {} }]) => {
     const key = `genestack:keystone.domains.${domain}`;

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { monitorsImage, pinned } from "../../../releases/images";
-import { type CloudSpec, releaseOf } from "../../service/cloud-spec";
+import { releaseOf } from "../../../releases/selection";
+import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
 import { serviceSettings } from "../../service/settings";
 import { type NovaSpec, runsLibvirt } from "../nova/settings";

@@ -1,4 +1,4 @@
-import { releaseOf } from "../../service/cloud-spec";
+import { releaseOf } from "../../../releases/selection";
 import type { Configuration } from "../../service/configuration";
 import { type ImageNeed, need, type NodeNeed } from "../../service/needs";
 import { backendsOf } from "../cinder/settings";

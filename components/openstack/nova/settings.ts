@@ -2,7 +2,7 @@ import { z } from "zod";
 import { UserError } from "../../../lib/error";
 import { checkConfiguration, errorsOf, findingText } from "../../../releases/catalogue/check";
 import { images, pinned } from "../../../releases/images";
-import { versions } from "../../../releases/versions";
+import { releaseOf } from "../../../releases/selection";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { Draft } from "../../service/definition";
 import { configuration, nodeNetwork, serviceSettings } from "../../service/settings";
@@ -55,7 +55,8 @@ export function libvirtImageOf({ imageRegistry, nova: { compute } }: NovaSpec["s
 
 /** Mistakes in the options of compute groups. */
 export function wrongGroupOptions({ settings }: Draft<NovaSpec>): string[] {
-  const { release = versions.nova, config: defaults, computeGroups = {} } = settings.nova ?? {};
+  const release = releaseOf(settings, "nova");
+  const { config: defaults, computeGroups = {} } = settings.nova ?? {};
   return Object.entries(computeGroups).flatMap(([group, { config = {} }]) =>
     errorsOf(checkConfiguration({ service: "nova", release, config, defaults })).map(
       (finding) => `genestack:nova.computeGroups.${group}.config: ${findingText(finding)}`,

@@ -230,6 +230,17 @@ test("A stack file is checked as the preview does", async () => {
   assert.match(out, /cinder 2024\.1, nova 2024\.1: 2 options, 4 errors, 0 warnings$/);
 });
 
+test("A stack file's options are checked against genestack:release", async () => {
+  const nova =
+    "  genestack:nova: { config: { nova.conf: { quota: { unified_limits_resource_strategy: ignore } } } }";
+  assert.equal((await check(file("Pulumi.trial.yaml", "config:", nova))).code, 1);
+  const { code, out } = await check(
+    file("Pulumi.trial.yaml", "config:", "  genestack:release: 2025.1", nova),
+  );
+  assert.equal(code, 0, out);
+  assert.match(out, /nova 2025\.1/);
+});
+
 test("What only Pulumi can read of a stack file is not checked", async () => {
   const stack = file(
     "Pulumi.trial.yaml",

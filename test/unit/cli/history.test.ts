@@ -60,6 +60,13 @@ test("an update says what differs from the one before: releases, settings, objec
   );
 });
 
+test("genestack:release counts as an upgrade of each service without a release of its own", () => {
+  const withRelease = (value: string) =>
+    record({ config: { ...upgraded.config, "genestack:release": { value, secret: false } } });
+  const [update] = updatesOf([withRelease("2024.2"), withRelease("")], defaults);
+  assert.deepEqual(update!.releases, { keystone: ["2024.1", "2024.2"] });
+});
+
 test("an update outside of a repository, and one that did nothing, are listed as well", () => {
   const [update] = updatesOf(
     [record({ environment: {}, kind: "refresh", resourceChanges: { same: 9 } })],
