@@ -61,7 +61,7 @@ spec:
             limits:
               memory: 192Mi
             requests:
-              cpu: 10m
+              cpu: 100m
               memory: 32Mi
           securityContext:
             allowPrivilegeEscalation: false
