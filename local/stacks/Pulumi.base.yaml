@@ -5,13 +5,15 @@ config:
   genestack:gateway: { certificate: { authority: {} } }
   genestack:imageRegistry: genestack.local
   # Small requests, so that nearly all pods fit on two nodes of two cores. Autoscaling starts at the same CPU use as in production.
-  genestack:containers: { requests: { cpu: 40m, memory: 128Mi }, autoscaleAt: 400 }
+  genestack:containers: { requests: { cpu: 32m, memory: 128Mi }, autoscaleAt: 500 }
   genestack:database: { memory: 1Gi, storage: { size: 5Gi } }
   genestack:queue: { memory: 1Gi, storage: { size: 2Gi } }
   genestack:cache: { memory: 64 }
   genestack:backup:
     { target: { type: s3, endpoint: "http://172.30.0.1:9000", bucket: images, secret: object-store } }
   genestack:glance:
+    # Each upload opens a new S3 session, which is CPU-heavy. With the small request, uploads starve during an update.
+    resources: { requests: { cpu: 160m, memory: 128Mi } }
     stores: { s3: { type: s3, endpoint: "http://172.30.0.1:9000", bucket: images, secret: object-store } }
   genestack:neutron: { datapath: userspace, nodes: {} }
   genestack:nova: { compute: { driver: fake } }
