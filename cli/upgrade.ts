@@ -1,30 +1,29 @@
 import { newestRelease } from "../releases/maintenance";
 import { type UpgradeStep, upgradeSteps } from "../releases/upgrades";
-import { releaseOf } from "../settings/images";
 import type { ServiceName, Settings } from "../settings/schema";
-import { type JsonOption, type StackOption, UsageError } from "./command";
-import { settingsOf } from "./images/stack";
-import { paint, printJson, withProgress } from "./output";
+import { readTextFile } from "../settings/text-file";
+import { UsageError } from "./command";
+import { paint, printJson, withProgress, withResult } from "./output";
 import { differenceOf } from "./plan/changes";
 import { type Consequences, consequencesOf } from "./plan/consequences";
 import { fromNothing } from "./plan/preview";
 import { textOf } from "./plan/text";
-import { chooseStack, shortName, stackFolder } from "./stack";
+import { chooseStack, shortName, stackFile, stackFolder } from "./stack";
+import { type ApplyOptions, applyUpgrade } from "./upgrade/apply";
+import { readDraft, releasesOf } from "./upgrade/stack-file";
 
 export async function upgrade(
   target: string,
-  options: StackOption & JsonOption & { plans: boolean },
+  options: ApplyOptions & { plans: boolean; apply?: boolean },
 ): Promise<number> {
   if (!/^20\d\d\.[12]$/.test(target) || target > newestRelease)
     throw new UsageError(`unknown release "${target}"`, {
       remedy: `name one such as 2025.1, up to ${newestRelease}`,
     });
+  if (options.apply) return withResult(options, () => applyUpgrade(target, options));
   const stack = shortName(await chooseStack(options.stack));
-  const settings = await settingsOf(stack);
-  const today = Object.fromEntries(
-    settings.services.map((service) => [service, releaseOf(settings, service)]),
-  );
-  const steps = upgradeSteps(today, target);
+  const settings = await readDraft(stack, readTextFile(stackFile(stack)).text);
+  const steps = upgradeSteps(releasesOf(settings), target);
   const plans = options.plans ? plansOf(stackFolder(), stack, steps) : undefined;
   const planned: (UpgradeStep & { plan?: Consequences })[] = [];
   for (const [index, step] of steps.entries()) {

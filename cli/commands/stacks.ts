@@ -1,7 +1,7 @@
 import { exitCodes } from "../command";
 import type { CliCommand } from "./base";
 
-/** Commands that inspect a stack and change nothing. */
+/** Commands that inspect or upgrade a stack. */
 export function addStackCommands(program: CliCommand): void {
   program
     .command("check")
@@ -50,12 +50,18 @@ export function addStackCommands(program: CliCommand): void {
   program
     .command("upgrade")
     .explain(
-      "List the steps to a newer OpenStack release",
+      "List or apply the steps to a newer OpenStack release",
       "Prints the stack file changes in order, each with its plan. Changes nothing, and needs no cluster.",
+      "With --apply it runs them, each after a backup and followed by a health check. Run it again to continue after a failure.",
+      "See docs/upgrade-openstack.md.",
     )
     .argument("<release>", "The target release, such as 2025.1")
     .stackOption()
     .option("--no-plans", "List the steps without previewing them")
+    .option("--apply", "Upgrade the cloud")
+    .yesOption()
+    .option("--allow-changes", "Also apply pending changes that the upgrade did not cause")
+    .option("--health-timeout <seconds>", "How long to wait for all pods to be ready. Default: 300")
     .jsonOption()
     .runs(async () => (await import("../upgrade")).upgrade);
 }

@@ -26,7 +26,12 @@ export async function differenceFromCloud(
   stack: string,
   policyPacks: string[],
 ): Promise<Difference> {
-  const steps = await preview(folder, stack, policyPacks);
+  return differenceIn(await preview(folder, stack, policyPacks));
+}
+
+/** The same from the output of `pulumi preview --json --show-sames`. */
+export function differenceIn(json: string): Difference {
+  const steps = stepsIn(json);
   return differenceOf(objectsIn(steps, "oldState"), objectsIn(steps, "newState"));
 }
 
@@ -88,7 +93,7 @@ export async function fromNothing(
       if (name !== file && !name.startsWith(".")) symlinkSync(join(folder, name), join(copy, name));
     writeFileSync(join(copy, file), readableCopy(join(folder, file), releases));
     await run("pulumi", ["stack", "init", stack, "--no-select", "--non-interactive"], { cwd: copy, env });
-    return objectsIn(await preview(copy, stack, policyPacks, env), "newState");
+    return objectsIn(stepsIn(await preview(copy, stack, policyPacks, env)), "newState");
   } finally {
     rmSync(copy, { recursive: true, force: true });
   }
@@ -108,20 +113,24 @@ function readableCopy(file: string, releases: Record<string, string>): string {
   return JSON.stringify({ config: Object.fromEntries(values) });
 }
 
+/** A preview stores nothing, but Pulumi 3.277 would still serialize the whole state for each change. */
+export const previewEnvironment = { PULUMI_SKIP_CHECKPOINTS: "true" };
+
+const stepsIn = (json: string): Step[] => (JSON.parse(json) as { steps?: Step[] }).steps ?? [];
+
 async function preview(
   folder: string,
   stack: string,
   policyPacks: string[],
   env: Record<string, string> = {},
-): Promise<Step[]> {
+): Promise<string> {
   const policies = policyPacks.map((pack) => `--policy-pack=${resolve(pack)}`);
   const args = ["preview", "--stack", stack, "--non-interactive", ...policies];
   const { code, stdout, stderr } = await attempt("pulumi", [...args, "--json", "--show-sames"], {
     cwd: folder,
-    // A preview stores nothing, but Pulumi 3.277 would still serialize the whole state for each change.
-    env: { ...env, PULUMI_SKIP_CHECKPOINTS: "true" },
+    env: { ...env, ...previewEnvironment },
   });
-  if (code === 0) return (JSON.parse(stdout) as { steps?: Step[] }).steps ?? [];
+  if (code === 0) return stdout;
   // Pulumi leaves violations of policies out of its JSON.
   const text = policies.length > 0 ? (await attempt("pulumi", args, { cwd: folder, env })).stdout : "";
   const violations = /^Policies:\n[^]*\[mandatory\][^]*?(?=^\S)/m.exec(text)?.[0];

@@ -2,10 +2,8 @@ import { readFileSync } from "node:fs";
 import type { KubeObject } from "../../components/chart/object";
 import { UserError } from "../../lib/error";
 import { attempt, type RunResult } from "../../lib/run";
-import { releaseOf } from "../../settings/images";
 import { textOf } from "../backup";
 import { linesOf, minuteOf } from "../history";
-import { settingsOf } from "../images/stack";
 import { withRestore } from "../restore/request";
 import {
   findSchedule,
@@ -18,9 +16,9 @@ import {
 } from "../restore-points";
 import { stackFolder } from "../stack";
 import { appliedUpdates, defaultSettings, editedSettings, isUnfinished } from "../update/history";
-import { withDraft } from "../update/stack-file";
 import type { Target } from "../update/target";
 import { type PulumiUpdate, recordOf, releasesAt, releasesIn, updatesOf } from "../updates";
+import { readDraft, releasesOf } from "../upgrade/stack-file";
 import { readMigrationJobs } from "./migrations";
 import { backupBefore, newerJobsOf, newerSchemas, type Releases, upgradedServices } from "./plan";
 import { configIn, encryptedSettings, isOwnSetting, withSettingsOf } from "./stack-file";
@@ -44,7 +42,7 @@ export async function prepareRollback(target: Target, number: number): Promise<R
   const file = readFileSync(target.file, "utf8");
   const defaults = defaultSettings();
   const edited = withSettingsOf(file, to, defaults);
-  const wanted = await releasesOfDraft(target.stack, edited);
+  const wanted = releasesOf(await readDraft(target.stack, edited));
 
   const applied = appliedUpdates(target);
   const last = applied[0]!;
@@ -88,12 +86,6 @@ function updateToReturnTo({ stack, context, history, moves }: Target, number: nu
   throw new UserError(`update ${number} of stack "${stack}" failed or does not exist`, {
     remedy: `choose another one: genestack history --stack ${stack}`,
   });
-}
-
-/** The releases that this checkout deploys for a stack file, overlay included. */
-async function releasesOfDraft(stack: string, text: string): Promise<Releases> {
-  const settings = await withDraft(text, (path) => settingsOf(stack, path));
-  return Object.fromEntries(settings.services.map((service) => [service, releaseOf(settings, service)]));
 }
 
 /** The backup to restore; undefined where the wanted releases can read the databases. */

@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { UserError } from "../../lib/error";
-import { attempt, type RunOptions, type RunResult } from "../../lib/run";
+import { attempt, type RunResult } from "../../lib/run";
 import { Interrupted } from "../command";
 import { stackFolder } from "../stack";
 import { interruptible } from "./interrupt";
 import type { UpdateOptions } from "./options";
 import { passphraseEnvironment } from "./passphrase";
-import { checkPreviews } from "./preview";
+import { checkPreviews, type Pulumi } from "./preview";
 import { confirmChange } from "./prompt";
 import { withSetting } from "./stack-file";
 import type { Target } from "./target";
@@ -18,8 +18,12 @@ export interface Change {
   edit: (file: string) => string;
   /** See `Drafts`. */
   baseline?: string;
-  /** Runs after the confirmation, and returns how to undo it should the update never begin. */
-  prepare?: () => Promise<() => Promise<void>>;
+  /** Gets the JSON of the preview, before the confirmation. */
+  review?: (preview: string) => void;
+  /** Runs after the confirmation, and may return how to undo it should the update never begin. */
+  prepare?: () => Promise<(() => Promise<void>) | undefined>;
+  /** The command that continues a failed update. Default: `pulumi up`. */
+  retry?: string;
 }
 
 const moveSetting = "genestack:moveToCluster";
@@ -40,19 +44,25 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
 
       signal.throwIfAborted();
       console.error("Previewing the update...");
-      await checkPreviews(pulumi, { planned, baseline: change.baseline }, flags).finally(() =>
-        signal.throwIfAborted(),
-      );
+      const previewFlags = change.review ? [...flags, "--show-sames"] : flags;
+      const preview = await checkPreviews(
+        pulumi,
+        { planned, baseline: change.baseline },
+        previewFlags,
+      ).finally(() => signal.throwIfAborted());
+      change.review?.(preview);
       if (!yes && !(await confirmChange(change.verb, target, signal))) return false;
 
-      if (change.prepare) undo.push(await change.prepare());
+      const revert = await change.prepare?.();
+      if (revert) undo.push(revert);
       signal.throwIfAborted();
       writeFileSync(file, planned);
       const result = await pulumi(["up", "--yes", "--skip-preview", "--suppress-outputs", ...flags], {
         inherit: json ? "stderr" : true,
       });
       if (result.code === 0 || hasBegun(result)) undo.length = 0;
-      if (result.code !== 0) throw updateError(target, flags, result, signal.aborted);
+      const retry = change.retry ?? ["pulumi up --stack", target.stack, ...flags].join(" ");
+      if (result.code !== 0) throw updateError(target, retry, result, signal.aborted);
       if (moves) writeFileSync(file, withSetting(readFileSync(file, "utf8"), moveSetting, undefined));
       return true;
     } finally {
@@ -60,9 +70,7 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
     }
   });
 
-type StackCommand = (args: string[], options?: RunOptions) => Promise<RunResult>;
-
-function pulumiOn({ stack, state }: Target, passphrase: Record<string, string>): StackCommand {
+function pulumiOn({ stack, state }: Target, passphrase: Record<string, string>): Pulumi {
   // Fields that a killed update applied belong to its field manager, and would conflict.
   const env = state?.hasPendingOperations
     ? { ...passphrase, PULUMI_K8S_ENABLE_PATCH_FORCE: "true" }
@@ -71,13 +79,13 @@ function pulumiOn({ stack, state }: Target, passphrase: Record<string, string>):
     attempt("pulumi", [...args, "--stack", stack, "--non-interactive"], {
       ...options,
       cwd: stackFolder(),
-      env,
+      env: { ...env, ...options?.env },
       finishes: true,
     });
 }
 
 /** Returns how to remove the stack again. */
-async function createStack(pulumi: StackCommand): Promise<() => Promise<unknown>> {
+async function createStack(pulumi: Pulumi): Promise<() => Promise<unknown>> {
   const { code, stderr } = await pulumi(["stack", "init", "--no-select"]);
   if (code !== 0) throw new UserError("the stack cannot be created", { why: stderr.trim() });
   return () => pulumi(["stack", "rm", "--yes", "--preserve-config"]);
@@ -86,7 +94,7 @@ async function createStack(pulumi: StackCommand): Promise<() => Promise<unknown>
 /** Pulumi names resources by type, such as pulumi:pulumi:Stack, only once it holds the lock and has started. */
 const hasBegun = ({ stdout }: RunResult): boolean => /\w:\S+:[A-Z]\w+/.test(stdout);
 
-function updateError({ stack }: Target, flags: string[], result: RunResult, interrupted: boolean): UserError {
+function updateError({ stack }: Target, retry: string, result: RunResult, interrupted: boolean): UserError {
   const Failure = interrupted ? Interrupted : UserError;
   const what = interrupted ? "the update was interrupted" : "the update failed";
   if (!hasBegun(result))
@@ -96,6 +104,6 @@ function updateError({ stack }: Target, flags: string[], result: RunResult, inte
     });
   return new Failure(what, {
     why: "the stack file keeps the new settings, so the next update continues this one",
-    remedy: ["pulumi up --stack", stack, ...flags].join(" "),
+    remedy: retry,
   });
 }

@@ -1,10 +1,10 @@
 import { UserError } from "../../lib/error";
-import type { RunResult } from "../../lib/run";
-import { errorsIn } from "../plan/preview";
+import type { RunOptions, RunResult } from "../../lib/run";
+import { errorsIn, previewEnvironment } from "../plan/preview";
 import { restoreSetting, withDraft, withSetting } from "./stack-file";
 
 /** Runs a Pulumi command on the target's stack. */
-export type Pulumi = (args: string[]) => Promise<RunResult>;
+export type Pulumi = (args: string[], options?: RunOptions) => Promise<RunResult>;
 
 export interface Drafts {
   /** The stack file to deploy. */
@@ -15,14 +15,20 @@ export interface Drafts {
 
 const listedChanges = 20;
 
-/** Previews drafts of the stack file. Fails if the update would, or if it would apply changes that the command did not cause. */
+/**
+ * Previews drafts of the stack file. Fails if the update would, or if it would apply changes that the command did not cause.
+ *
+ * @returns the JSON of the planned update's preview
+ */
 export async function checkPreviews(
   pulumi: Pulumi,
   { planned, baseline }: Drafts,
   flags: string[],
-): Promise<void> {
+): Promise<string> {
   const preview = (text: string): Promise<RunResult> =>
-    withDraft(text, (path) => pulumi(["preview", "--json", `--config-file=${path}`, ...flags]));
+    withDraft(text, (path) =>
+      pulumi(["preview", "--json", `--config-file=${path}`, ...flags], { env: previewEnvironment }),
+    );
   const ofBaseline = baseline === undefined ? undefined : preview(baseline);
   // A request to restore cannot fail a preview, and each preview prolongs the outage.
   const onlyRestores = baseline !== undefined && withoutRestore(planned) === withoutRestore(baseline);
@@ -33,7 +39,11 @@ export async function checkPreviews(
       why: errorsIn(update.stdout) || update.stderr.trim(),
       remedy: "resolve the cause and run the command again; nothing was changed",
     });
-  if (pending === undefined) return;
+  if (pending) refuseChanges(pending);
+  return update.stdout;
+}
+
+function refuseChanges(pending: RunResult): void {
   // For example a release that was lowered by hand, which the preflight accepts only together with a restore.
   if (pending.code !== 0)
     return console.error(

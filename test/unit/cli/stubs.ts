@@ -78,6 +78,7 @@ export const config = { footprint: "aio", domain: "192.0.2.1" };
 const kubectl = `case "$*" in
   "config current-context"*) echo dfw ;;
   "get namespaces"*) cat identity ;;
+  "get deployments,statefulsets,daemonsets --output=json"*) cat health ;;
   "get deployments"*) cat workloads ;;
   *backup-direct-restore*) cat template ;;
   "get statefulsets"*) echo statefulset.apps/nova-conductor ;;
