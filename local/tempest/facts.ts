@@ -8,7 +8,7 @@ export interface Facts {
   importMethods: string[];
   /** Whether Glance refuses content that is not of the image's format. */
   imageFormatsEnforced: boolean;
-  /** Compute nodes that are up. */
+  /** Compute nodes that are up, without Ironic's. */
   computeNodes: number;
   /** Whether servers are machines: not the rows of Nova's fake driver. */
   serversBoot: boolean;
@@ -24,11 +24,8 @@ export async function observe(cloud: Cloud): Promise<Facts> {
   const ask = async <T>(service: string, path: string, without: T): Promise<T> =>
     service in cloud.endpoints ? cloud.request<T>(service, path) : without;
   const imports = await ask("image", "/v2/info/import", { "import-methods": { value: [] as string[] } });
-  const nodes = await ask("compute", "/os-services?binary=nova-compute", {
-    services: [] as { state: string }[],
-  });
   const { hypervisors } = await ask("compute", "/os-hypervisors/detail", {
-    hypervisors: [] as { hypervisor_type: string }[],
+    hypervisors: [] as { hypervisor_type: string; state: string }[],
   });
   const { extensions } = await ask("network", "/v2.0/extensions", { extensions: [] as { alias: string }[] });
   const { pools } = await ask(volume, "/scheduler-stats/get_pools?detail=true", {
@@ -48,7 +45,9 @@ export async function observe(cloud: Cloud): Promise<Facts> {
     },
     importMethods: imports["import-methods"].value,
     imageFormatsEnforced: "image" in cloud.endpoints && (await refusesOtherFormat(cloud)),
-    computeNodes: nodes.services.filter(({ state }) => state === "up").length,
+    computeNodes: hypervisors.filter(
+      ({ hypervisor_type, state }) => hypervisor_type !== "ironic" && state === "up",
+    ).length,
     serversBoot: hypervisors.some(({ hypervisor_type }) => hypervisor_type !== "fake"),
     networkExtensions: extensions.map(({ alias }) => alias).sort(),
     volumePools: pools.map(({ capabilities }) => capabilities),
