@@ -32,7 +32,7 @@ function annotate({ node, key, path }: Setting): void {
   if (!key) return;
   const { description, example, alsoAccepts } = descriptions[key]!;
   // YAML reads a release such as 2025.1, or 2 CPUs, as a number: settings/coerce.ts.
-  const other = /\.(release|cpu)$/.test(path) ? { type: "number" as const } : alsoAccepts;
+  const other = /(^|\.)(release|cpu)$/.test(path) ? { type: "number" as const } : alsoAccepts;
   if (other) replace(node, { anyOf: [{ ...node }, other] });
   node.description = description;
   // The examples of all services are Nova's.
