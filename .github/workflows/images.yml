@@ -26,3 +26,18 @@ jobs:
           done < built
       - uses: softprops/action-gh-release@v2
         with: { files: contents/* }
+  # Does not hold back the images: unmaintained releases always have findings, and upgrades pass through them.
+  audit:
+    runs-on: ubuntu-24.04
+    permissions: { contents: read }
+    steps:
+      - uses: actions/checkout@v5
+      - run: |
+          status=0
+          for lock in images/requirements/*20[0-9][0-9].[12].txt; do
+            # Only the lock files of images have hashes.
+            grep --quiet -e --hash "$lock" || continue
+            echo "$lock"
+            pipx run pip-audit==2.9.0 --disable-pip --require-hashes --requirement "$lock" || status=1
+          done
+          exit "$status"
