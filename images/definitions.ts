@@ -231,7 +231,7 @@ const skyline = (release: string): DebianImage =>
     reference: `${registry}/skyline:${release}`,
     packages: ["nginx"],
     python: `skyline-${release}`,
-    scripts: [],
+    scripts: ["skyline.sh"],
   });
 
 /** The proxies that Envoy Gateway makes. */
@@ -270,6 +270,6 @@ export const debianImages: DebianImage[] = [
   ofPrometheus("blackbox-exporter", "0.26"),
   ofPrometheus("mysqld-exporter", "0.17"),
   // The releases whose locks have hashes.
-  ...["2024.1", "2025.1"].map(openstack),
-  ...["2024.2"].map(skyline),
+  ...["2024.1", "2025.1", "2026.1"].map(openstack),
+  ...["2024.2", "2025.1", "2026.1"].map(skyline),
 ];

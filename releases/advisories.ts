@@ -9,7 +9,6 @@ const affectedThrough: Partial<Record<Component, Record<string, string>>> = {
   glance: { "OSSA-2026-004": "2024.1", "OSSA-2026-038": "2025.1" },
   ironic: { "OSSA-2026-008": "2024.1", "OSSA-2026-010": "2024.1", "OSSA-2026-012": "2024.2" },
   keystone: {
-    "OSSA-2025-002": "2024.1",
     "OSSA-2026-005": "2024.1",
     "OSSA-2026-007": "2024.1",
     "CVE-2026-42999": "2024.1",

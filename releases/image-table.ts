@@ -19,7 +19,7 @@ export const publishedLibvirt: Contents = { has: ["QEMU's rbd driver"], lacks: [
 
 /** The `openstack` image that `genestack images push` builds: all services of a release but Skyline. */
 export const ownOpenstack: Contents & { releases: Release[] } = {
-  releases: ["2024.1", "2025.1"],
+  releases: ["2024.1", "2025.1", "2026.1"],
   has: ["boto3", "cryptography", "libvirt-python", "magnum-capi-helm", "mkisofs", "python-memcached"],
   lacks: ["Ceph client", "iscsiadm", "lvm2", "mount.nfs", "swtpm"],
 };

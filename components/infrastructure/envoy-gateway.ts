@@ -287,6 +287,8 @@ export const clientPolicy = (
       earlyRequestHeaders: {
         remove: ["Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Prefix"],
       },
+      // One year. Not a filter of the routes, which other gateways may refuse.
+      lateResponseHeaders: { set: [{ name: "Strict-Transport-Security", value: "max-age=31536000" }] },
     },
     // Optional, because kube-proxy routes pods such as cert-manager's around the load balancer.
     ...(proxyProtocol ? { proxyProtocol: { optional: true } } : {}),

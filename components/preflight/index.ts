@@ -64,6 +64,10 @@ const unmeasured: Finding = {
   blocks: "nothing",
 };
 
+const plainTextWarning =
+  "passwords and tokens cross the cluster's network unencrypted\n" +
+  "  fix: set genestack:internalTls, unless the network plugin encrypts; see docs/tls.md#internal-tls";
+
 /** One line for each, with its remedy. */
 export const textOf = (findings: Finding[]): string =>
   findings.map(({ what, remedy }) => `\n  - ${what}\n    fix: ${remedy}`).join("");
@@ -82,6 +86,8 @@ export async function preflight(
   isPrepared: boolean,
 ): Promise<Cluster | undefined> {
   for (const warning of releaseWarnings(chosen.settings)) void pulumi.log.warn(warning);
+  if (chosen.settings.footprint === "base" && !chosen.settings.internalTls)
+    void pulumi.log.warn(plainTextWarning);
   const cluster = flags && (await reachable(chosen, flags));
   const isFirst = !cluster || cluster.claims.length === 0;
   const findings = await (cluster ? findingsOn(cluster, chosen) : imageFindings(chosen.settings));

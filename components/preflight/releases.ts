@@ -18,10 +18,11 @@ export function releaseWarnings(settings: Settings, today: Date = new Date()): s
   });
 }
 
-/** The tests run the images that this project builds. Skyline has a separate one, of its default release only. */
+/** The tests run the images that this project builds. Only Skyline's default release is not among those of `openstack`. */
 function hasTestImage(service: ServiceName, release: string): boolean {
-  if (service === "skyline") return release === versions.skyline;
-  return release >= versions[service] && ownOpenstack.releases.includes(release);
+  return (
+    release === versions[service] || (release > versions[service] && ownOpenstack.releases.includes(release))
+  );
 }
 
 function unmaintainedWarning(release: string, services: ServiceName[]): string {

@@ -56,6 +56,7 @@ const config = {
 const settings = cloudSettings({
   ...Object.fromEntries(Object.entries(config).map(([key, value]) => [key.replace("genestack:", ""), value])),
   footprint: "base",
+  release: "2026.1",
   domain: "cloud.example.org",
   monitoring: { enabled: true },
 });

@@ -51,6 +51,7 @@ describe("The policy pack", { concurrency: 2 }, () => {
     assert.equal(code, 0, stdout.slice(-3000));
     for (const [rule, object] of expected)
       assert.match(stdout, new RegExp(`warning: rule ${rule}: ${object}.*; fix: `));
+    assert.match(stdout, /warning: .*unencrypted\s+fix: set genestack:internalTls/);
   });
 
   test("A cloud without restore points is refused; an object that a rule allows is not", async (context) => {

@@ -6,6 +6,7 @@ test("An unquoted genestack:release selects the images, and the preview warns ab
   const { code, stdout, stderr } = await previewFromNothing("base", ["--json"], {
     "genestack:release": 2026.1,
     "genestack:keystone": { release: "2024.1" },
+    "genestack:glance": { release: "2025.2" },
   });
   assert.equal(code, 0, stdout.slice(-3000) + stderr);
   const { steps, diagnostics } = JSON.parse(stdout);
@@ -17,6 +18,6 @@ test("An unquoted genestack:release selects the images, and the preview warns ab
   assert.match(container("nova-api").image, /:2026\.1-/);
   assert.match(container("nova-api").command.join(" "), /=nova\.wsgi\.osapi_compute:application= /);
   assert.match(container("nova-metadata").command.join(" "), /=nova\.wsgi\.metadata:application= /);
-  assert.match(JSON.stringify(diagnostics), /keystone: unfixed advisories include OSSA-2025-002/);
-  assert.match(JSON.stringify(diagnostics), /never run OpenStack 2026\.1/);
+  assert.match(JSON.stringify(diagnostics), /keystone: unfixed advisories include OSSA-2026-005/);
+  assert.match(JSON.stringify(diagnostics), /never run OpenStack 2025\.2 \(glance\)/);
 });

@@ -123,26 +123,26 @@ test("A digest is recorded of an image that is there, and runs on the nodes", as
 });
 
 test("A mirror has a published image with its digest, for all architectures", async () => {
-  const digest = await publish("rackerlabs/genestack-images/skyline:2025.1-latest", ["amd64", "arm64"]);
+  const digest = await publish("airshipit/skyline:2025.2-ubuntu_noble", ["amd64", "arm64"]);
   // A release that is not built here.
   const overlay = join(folder, "Pulumi.base.yaml");
-  writeFileSync(overlay, 'config:\n  genestack:skyline: { release: "2025.1" }\n');
+  writeFileSync(overlay, 'config:\n  genestack:skyline: { release: "2025.2" }\n');
   process.env.GENESTACK_OVERLAY = overlay;
-  // GitHub's registry is this registry here: https://github.com/containers/image/blob/main/docs/containers-registries.conf.5.md
+  // The publisher's registry is this registry here: https://github.com/containers/image/blob/main/docs/containers-registries.conf.5.md
   const config = join(folder, ".config", "containers");
   mkdirSync(config, { recursive: true });
   writeFileSync(
     join(config, "registries.conf"),
-    `[[registry]]\nprefix = "ghcr.io"\nlocation = "${registry.host}"\ninsecure = true\n`,
+    `[[registry]]\nprefix = "quay.io"\nlocation = "${registry.host}"\ninsecure = true\n`,
   );
   process.env.HOME = folder;
   const { out, err } = await genestack("images", "mirror", cloud);
-  assert.match(err, /copy .*cloud\/skyline:2025\.1: done/);
-  assert.match(out, /^image +result\n\S+cloud\/skyline:2025\.1 +copied$/);
-  const copied = await manifestOf(`${cloud}/skyline:2025.1`, false);
+  assert.match(err, /copy .*cloud\/skyline:2025\.2: done/);
+  assert.match(out, /^image +result\n\S+cloud\/skyline:2025\.2 +copied$/);
+  const copied = await manifestOf(`${cloud}/skyline:2025.2`, false);
   assert.equal(copied?.digest, digest);
   assert.deepEqual(await copied.architectures(), ["amd64", "arm64"]);
   assert.deepEqual(JSON.parse((await genestack("images", "mirror", cloud, "--json")).out), {
-    images: [{ image: `${cloud}/skyline:2025.1`, copied: false }],
+    images: [{ image: `${cloud}/skyline:2025.2`, copied: false }],
   });
 });

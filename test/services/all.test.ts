@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { before, test } from "node:test";
+import { settingsOf } from "../../cli/images/stack";
 import { run } from "../../lib/run";
 import { versions } from "../../releases/versions";
 import type { ServiceName } from "../../settings/schema";
@@ -136,12 +137,14 @@ test("Ceilometer tells Gnocchi of a new volume", async () => {
   await run("openstack", ["volume", "delete", id]);
 });
 
-test("Each runs at the release of the table, as its pods say", async () => {
+test("Each runs at the release of the table or of genestack:release, as its pods say", async () => {
   const found: { name: string; release?: string }[] = JSON.parse(
     await run("genestack", ["versions", "--stack", "aio", "--json"]),
   );
   const releases = found.flatMap(({ name, release }) => (release ? [[name, release]] : []));
-  assert.deepEqual(Object.fromEntries(releases), versions);
+  const { release } = await settingsOf("aio");
+  const expected = Object.entries(versions).map(([name, byDefault]) => [name, release || byDefault]);
+  assert.deepEqual(Object.fromEntries(releases), Object.fromEntries(expected));
 });
 
 test("Heat has resource types of the further services", async () => {

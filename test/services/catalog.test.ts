@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { randomUUID } from "node:crypto";
+import { createHmac, randomUUID } from "node:crypto";
 import { after, before, test } from "node:test";
 import { endpoints, eventually, kubectl, kubectlJson, namespace, secret } from "../support/cloud";
 import { type Request, type Response, send, signedQuery } from "../support/requests";
@@ -311,6 +311,32 @@ test("The CloudFormation API serves a signed request, and refuses a wrong signat
   const list = (key: typeof ec2) => send(`${url}?${signedQuery("GET", url, { Action: "ListStacks" }, key)}`);
   assert.match(successful(await list(ec2)).text, /ListStacksResult/);
   assert.equal((await list({ ...ec2, secret: "wrong" })).status, 403);
+});
+
+function signedCredentials() {
+  const query = signedQuery("GET", "https://example.org/", { Action: "List" }, ec2);
+  const { Signature: signature, ...params } = Object.fromEntries(new URLSearchParams(query));
+  return {
+    ec2tokens: { access: ec2.access, signature, host: "example.org", verb: "GET", path: "/", params },
+    s3tokens: {
+      access: ec2.access,
+      token: btoa("GET"),
+      signature: createHmac("sha1", ec2.secret).update("GET").digest("base64"),
+    },
+  };
+}
+
+for (const path of ["ec2tokens", "s3tokens"] as const)
+  test(`/v3/${path} refuses a valid signature from an anonymous client or a member`, async () => {
+    const body = { credentials: signedCredentials()[path] };
+    assert.equal((await send(`${keystone}/${path}`, { body })).status, 401);
+    assert.equal((await call(member, "identity", `/${path}`, { body })).status, 403);
+    assert.equal(json(await call(admin, "identity", `/${path}`, { body })).token.user.id, member.user);
+  });
+
+test("Every public endpoint sends HSTS", async () => {
+  for (const url of Object.values(await endpoints()))
+    assert.equal((await send(url)).headers["strict-transport-security"], "max-age=31536000", url);
 });
 
 test("An instance's own credentials can poll its metadata from the CloudFormation API", async (context) => {

@@ -16,7 +16,8 @@ export interface ClientLoop {
 /** Seconds after which a call has failed, whatever comes. */
 const patience = 30;
 
-export async function startLoop(): Promise<ClientLoop> {
+/** @param pause milliseconds between rounds */
+export async function startLoop(pause = 100): Promise<ClientLoop> {
   const urls = await endpoints();
   const { auth } = parse(readFileSync(cloudsFile, "utf8")).clouds.genestack;
   const loop = { answered: 0, failed: [] as string[], running: true };
@@ -48,7 +49,7 @@ export async function startLoop(): Promise<ClientLoop> {
   const ended = (async () => {
     while (loop.running) {
       await round();
-      await new Promise((done) => setTimeout(done, 100));
+      await new Promise((done) => setTimeout(done, pause));
     }
   })();
   return Object.assign(loop, {

@@ -41,14 +41,19 @@ const metrics = "metrics.yml";
 const pricesFile = "prices.json";
 
 /** The package brings none. */
-const pipelines = `[pipeline:cloudkitty+keystone]
-pipeline = healthcheck http_proxy_to_wsgi request_id authtoken api
+const pipelines = `[composite:cloudkitty+keystone]
+use = egg:Paste#urlmap
+/ = authenticated
+/healthcheck = healthcheck
+
+[pipeline:authenticated]
+pipeline = http_proxy_to_wsgi request_id authtoken api
 
 [app:api]
 paste.app_factory = cloudkitty.api.app:app_factory
 
-[filter:healthcheck]
-paste.filter_factory = oslo_middleware:Healthcheck.factory
+[app:healthcheck]
+paste.app_factory = oslo_middleware:Healthcheck.app_factory
 
 [filter:http_proxy_to_wsgi]
 paste.filter_factory = oslo_middleware.http_proxy_to_wsgi:HTTPProxyToWSGI.factory

@@ -11,7 +11,7 @@ export const upstream: Upstream = {
       "2025.2": "21.0.1",
       "2026.1": "22.0.1",
     },
-    "designate-dashboard": { "2024.1": "18.0.0", "2025.1": "20.0.1" },
+    "designate-dashboard": { "2024.1": "18.0.0", "2025.1": "20.0.1", "2026.1": "22.0.0" },
   },
   images: {
     designate: [airship(tableReleases)],

@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
-import { environment, pythonCommand } from "../../service/program";
+import { environment, importable, pythonCommand } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { endpoints } from "./definition";
 
@@ -25,7 +25,11 @@ export const freezer = {
   catalog: [{ type: endpoints.api.type, name: "freezer", workload: "api" }],
   databases: { freezer: "database" },
   workloads: {
-    api: wsgi("freezer_api.service:initialize_app", { port: endpoints.api.port, health: "/healthcheck" }),
+    api: wsgi("freezer_wsgi:initialize_app", {
+      port: endpoints.api.port,
+      health: "/healthcheck",
+      ...importable("freezer_wsgi.py"),
+    }),
   },
   migrations: { "db-sync": pythonCommand("freezer_database.py") },
   jobOptions: {},

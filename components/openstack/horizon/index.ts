@@ -55,6 +55,18 @@ export class Horizon<const Given = {}> extends OpenStackService {
 const files = "/var/lib/horizon/static";
 const djangoAdmin = `${environment}/bin/django-admin`;
 
+/** Since 2026.1, each plugin's style sheet is compiled by itself, and magnum-ui's does not import the variables that it uses. */
+const importThemeVariables =
+  `find ${files} -name container-infra.scss ` +
+  `-exec sed -i '1i @import "/{{ THEME_DIR }}/{{ THEME }}/variables";' {} +`;
+
+const buildStaticFiles = (release = ""): string =>
+  [
+    `${djangoAdmin} collectstatic --noinput --verbosity=0`,
+    ...(release < "2026.1" ? [] : [importThemeVariables]),
+    `${djangoAdmin} compress --verbosity=0`,
+  ].join("; ");
+
 type ShownService = Pick<OpenStackService, "endpoints"> &
   Partial<Pick<OpenStackService, "service" | "policies">>;
 
@@ -99,11 +111,13 @@ export function horizon({
   consoles = true,
   network,
   internalTls,
+  release,
 }: Pick<
   HorizonArgs,
   "namespace" | "publicUrl" | "identityProviders" | "volumeBackups" | "consoles" | "network"
 > & {
   internalTls?: object;
+  release?: string;
   cache: { servers: string[] };
   keystone: Pick<IdentityService, "internalUrl" | "publicUrl">;
   services: ShownService[];
@@ -133,11 +147,7 @@ export function horizon({
         // Into the volume that stays while the pod does: a container that is restarted finds them.
         init: {
           files: {
-            command: [
-              "/bin/sh",
-              "-euc",
-              `${djangoAdmin} collectstatic --noinput --verbosity=0; ${djangoAdmin} compress --verbosity=0`,
-            ],
+            command: ["/bin/sh", "-euc", buildStaticFiles(release)],
           },
         },
         env: [

@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { environmentName } from "../../service/configuration";
-import { consumer, type ServiceDescription, wsgi } from "../../service/description";
+import { consumer, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import { type GatewayCa, gatewayCaFile } from "../../service/gateway-ca";
 import type { InstallContext } from "../../service/install-context";
 import { environment, importable, PROGRAMS, python } from "../../service/program";
@@ -54,14 +54,25 @@ const fileServer = [
   "--disable-logging",
 ];
 
+/** Since 2025.2, Ironic runs on native threads, which only `ironic.wsgi` selects. */
+function apiWorkload(release = ""): Workload {
+  const options = { port: endpoints.api.port, health: "/" };
+  return release < "2025.2"
+    ? wsgi("ironic_api:application=", { ...options, ...importable("ironic_api.py") })
+    : wsgi("ironic.wsgi:application=", options);
+}
+
 export function ironic({
+  release,
   region,
   publicUrl,
   agent,
   network,
   gatewayCa,
   config: given,
-}: Pick<IronicArgs, "region" | "publicUrl" | "agent" | "network" | "gatewayCa" | "config">) {
+}: Pick<IronicArgs, "region" | "publicUrl" | "agent" | "network" | "gatewayCa" | "config"> & {
+  release?: string;
+}) {
   // The script sets the option in the environment, which would override the operator's own value.
   const hasOwnCa = given?.["ironic.conf"]?.agent?.api_ca_file !== undefined;
   const ca = gatewayCa && !hasOwnCa ? gatewayCaFile("ironic", gatewayCa) : undefined;
@@ -75,11 +86,7 @@ export function ironic({
     messaging: true,
     clients: ["service_catalog", "glance", "neutron", "nova", "cinder"],
     workloads: {
-      api: wsgi("ironic_api:application=", {
-        port: endpoints.api.port,
-        health: "/",
-        ...importable("ironic_api.py"),
-      }),
+      api: apiWorkload(release),
       // Each has its share of the machines, which reach it at the address of its node.
       conductor: consumer([...withCa, `${environment}/bin/ironic-conductor`], {
         host: { network: true },

@@ -1,10 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config as options } from "../../../releases/catalogue/types";
 import { images } from "../../../releases/images";
-import { type Pod, type ServiceDescription, wsgi } from "../../service/description";
+import { type Pod, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { keysPod } from "../../service/keys";
-import { environment, pythonCommand } from "../../service/program";
+import { environment, importable, pythonCommand } from "../../service/program";
 import { administrator, userOptions } from "../../service/registration";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { originOf } from "../../service/service-url";
@@ -141,7 +141,14 @@ type Given = Pick<
   | "dashboards"
   | "proxyImage"
   | "apacheImage"
-> & { internalTls?: object };
+> & { internalTls?: object; release?: string };
+
+function apiWorkload(release = ""): Workload {
+  const options = { port: apiPort, health: "/healthcheck" };
+  return release < "2024.2"
+    ? wsgi("keystone_api:application=", { ...options, ...importable("keystone_api.py") })
+    : wsgi("keystone.server.wsgi:initialize_public_application", options);
+}
 
 export function keystone({
   namespace,
@@ -152,13 +159,11 @@ export function keystone({
   domains = {},
   identityProviders,
   internalTls,
+  release,
   ...further
 }: Given) {
   const keys = fernetKeys(config);
-  const api = wsgi("keystone.server.wsgi:initialize_public_application", {
-    port: apiPort,
-    health: "/healthcheck",
-  });
+  const api = apiWorkload(release);
   const internalUrl = originOf("keystone-api", apiPort, { namespace, internalTls });
   const internal = `${internalUrl}/v3`;
   const itself = { internalUrl, adminSecret: "keystone-admin" };
@@ -184,7 +189,7 @@ export function keystone({
       api: {
         ...api,
         ...ldap,
-        volumes: { ...fernetVolume, ...credentialVolume, ...volumes },
+        volumes: { ...api.volumes, ...fernetVolume, ...credentialVolume, ...volumes },
         sidecars: providers.sidecars,
       },
     },

@@ -37,7 +37,11 @@ export function masakari({
   region,
   keystone,
   monitor,
-}: Pick<MasakariArgs, "region" | "monitor"> & { keystone: Pick<IdentityService, "internalUrl"> }) {
+  release = "",
+}: Pick<MasakariArgs, "region" | "monitor"> & {
+  keystone: Pick<IdentityService, "internalUrl">;
+  release?: string;
+}) {
   // It logs in to Nova by options of its own.
   const env = [
     {
@@ -90,6 +94,8 @@ export function masakari({
           // Seconds until Nova sees that a node is down: it does before the monitor says so.
           wait_period_after_service_update: 5,
         },
+        // Required since 2026.1. Empty, it stores no progress details of recoveries, like the earlier default.
+        ...(release < "2026.1" ? {} : { taskflow: { connection: "" } }),
       },
       ...instances?.config,
     }),

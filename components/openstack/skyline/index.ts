@@ -57,8 +57,10 @@ export function skyline({
   keystone,
   services,
   internalTls,
+  release = "",
 }: Pick<SkylineArgs, "namespace" | "region" | "publicUrl" | "nodePort" | "workers" | "config"> & {
   internalTls?: object;
+  release?: string;
   keystone: Pick<IdentityService, "internalUrl">;
   services: Pick<OpenStackService, "endpoints">[];
 }) {
@@ -73,10 +75,12 @@ export function skyline({
   const paths = Object.entries(service_mapping).flatMap(([type, service]) =>
     urls[type] ? [[`${nginx_prefix}/${region.toLowerCase()}/${service}`, new URL(urls[type]).origin]] : [],
   );
+  // Since 2025.2 it passes the URL to SQLAlchemy, whose default driver is not installed.
+  const dialect = release < "2025.2" ? "mysql" : "mysql+pymysql";
   return {
     name: "skyline",
     catalog: [],
-    databases: { skyline: { group: "default", option: "database_url", dialect: "mysql" } },
+    databases: { skyline: { group: "default", option: "database_url", dialect } },
     workloads: {
       console: {
         // Where Python has the files depends on its version.

@@ -3,8 +3,14 @@ import type { Upstream } from "../../service/definition";
 
 export const upstream: Upstream = {
   packages: {
-    "skyline-apiserver": { "2024.2": "5.0.0", "2025.1": "6.0.1", "2025.2": "7.0.0", "2026.1": "8.0.0" },
-    "skyline-console": { "2024.2": "5.0.1" },
+    "skyline-apiserver": {
+      "2024.2": "5.0.0",
+      "2025.1": "6.0.1",
+      "2025.2": "7.0.0",
+      "2026.1": "8.0.0",
+    },
+    // The wheel of 8.0.0 has a JavaScript bundle of 2022, which cannot log in.
+    "skyline-console": { "2024.2": "5.0.1", "2025.1": "6.0.2", "2026.1": "7.0.1" },
   },
   // Its library versions conflict with those of the other services.
   ownLock: true,

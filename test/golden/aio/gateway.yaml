@@ -98,6 +98,10 @@ spec:
         - X-Forwarded-For
         - X-Forwarded-Host
         - X-Forwarded-Prefix
+    lateResponseHeaders:
+      set:
+        - name: Strict-Transport-Security
+          value: max-age=31536000
   path:
     disableMergeSlashes: true
     escapedSlashesAction: KeepUnchanged

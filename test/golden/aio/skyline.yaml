@@ -308,7 +308,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-api-programs-729370d285b4
+                  name: skyline-api-programs-c0286e96b3b1
         - emptyDir: {}
           name: state
 ---
@@ -537,7 +537,7 @@ spec:
     kind: Deployment
     name: skyline-console
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-be0ee073122f
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-ec3f82c96ca2
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -549,7 +549,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-db-sync-be0ee073122f
+  name: skyline-db-sync-ec3f82c96ca2
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -737,7 +737,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-py-d8cd95b709be
+                  name: skyline-py-ccca3ccb8802
         - emptyDir: {}
           name: state
 ---
@@ -905,7 +905,7 @@ spec:
               - configMap:
                   name: skyline-register-programs-537bd50ce156
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-729370d285b4
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-c0286e96b3b1
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -977,6 +977,7 @@ data:
     gunicorn takes this file as its configuration (--config). Run by itself it brings the tables up to date.
     """
 
+    import functools
     import os
     import pathlib
     import re
@@ -1008,9 +1009,12 @@ data:
 
 
     def limit_connections(most):
-        """Skyline would let each process open 100 connections, and has no option for it."""
+        """Skyline would let each process open 100 connections (15 since 2025.2), and has no option for it."""
         from skyline_apiserver.db import base
 
+        if hasattr(base, "create_engine"):
+            base.create_engine = functools.partial(base.create_engine, pool_size=most, max_overflow=0)
+            return
         database = base.Database
         base.Database = lambda url, **options: database(url, **{**options, **tls(url), "maxsize": most})
 
@@ -1047,7 +1051,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-api-programs-729370d285b4
+  name: skyline-api-programs-c0286e96b3b1
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-job-config
@@ -1227,7 +1231,7 @@ metadata:
   name: skyline-nginx-conf-de539fd1fe88
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-d8cd95b709be
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-ccca3ccb8802
 apiVersion: v1
 data:
   skyline.py: |
@@ -1239,6 +1243,7 @@ data:
     gunicorn takes this file as its configuration (--config). Run by itself it brings the tables up to date.
     """
 
+    import functools
     import os
     import pathlib
     import re
@@ -1270,9 +1275,12 @@ data:
 
 
     def limit_connections(most):
-        """Skyline would let each process open 100 connections, and has no option for it."""
+        """Skyline would let each process open 100 connections (15 since 2025.2), and has no option for it."""
         from skyline_apiserver.db import base
 
+        if hasattr(base, "create_engine"):
+            base.create_engine = functools.partial(base.create_engine, pool_size=most, max_overflow=0)
+            return
         database = base.Database
         base.Database = lambda url, **options: database(url, **{**options, **tls(url), "maxsize": most})
 
@@ -1309,7 +1317,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-py-d8cd95b709be
+  name: skyline-py-ccca3ccb8802
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-537bd50ce156

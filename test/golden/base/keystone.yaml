@@ -41,7 +41,7 @@ spec:
             - --http-socket=0.0.0.0:15000
             - --wsgi-file
             - /programs/wsgi_loader.py
-            - --set=application=keystone.server.wsgi:initialize_public_application
+            - --set=application=keystone_api:application=
             - --processes=2
             - --threads=1
             - --master
@@ -64,6 +64,8 @@ spec:
                   name: keystone-database
             - name: OS_DATABASE__CONNECTION
               value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/keystone?charset=utf8mb4
+            - name: PYTHONPATH
+              value: /programs
           image: quay.io/airshipit/keystone:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -237,7 +239,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-api-programs-4d22c3f427f8
+                  name: keystone-api-programs-83b0201dd20d
         - emptyDir: {}
           name: state
 ---
@@ -1782,9 +1784,41 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-4d22c3f427f8
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-83b0201dd20d
 apiVersion: v1
 data:
+  keystone_api.py: |
+    """Keystone 2024.1 for uWSGI, where only services and administrators may call /v3/ec2tokens and /v3/s3tokens.
+
+    Otherwise anybody who holds a signed request, such as a presigned S3 URL, can exchange it for the signer's token. Later releases
+    require the same roles: https://security.openstack.org/ossa/OSSA-2025-002.html
+    """
+
+    from typing import Any
+
+    import flask
+    from keystone import exception
+    from keystone.common.context import REQUEST_CONTEXT_ENV
+    from keystone.server import wsgi
+
+    application = wsgi.initialize_public_application()
+
+    # After the application, which loads the configuration that the API's modules read.
+    from keystone.api._shared.EC2_S3_Resource import ResourceBase  # noqa: E402
+
+    verify_signature = ResourceBase.handle_authenticate
+
+
+    def verify_for_services(resource: ResourceBase) -> Any:
+        context = flask.request.environ[REQUEST_CONTEXT_ENV]
+        if not context.authenticated:
+            raise exception.Unauthorized()
+        if not {"admin", "service"} & {role.lower() for role in context.roles}:
+            raise exception.Forbidden()
+        return verify_signature(resource)
+
+
+    ResourceBase.handle_authenticate = verify_for_services
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -1930,7 +1964,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-api-programs-4d22c3f427f8
+  name: keystone-api-programs-83b0201dd20d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-py-71ee6b9e967c

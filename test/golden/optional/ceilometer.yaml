@@ -156,7 +156,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-central-programs-d7b091ad7c8d
+                  name: ceilometer-central-programs-b834547bd778
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -346,7 +346,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-central-programs-d7b091ad7c8d
+                  name: ceilometer-central-programs-b834547bd778
         - emptyDir: {}
           name: state
 ---
@@ -1012,7 +1012,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-central-programs-d7b091ad7c8d
+# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-central-programs-b834547bd778
 apiVersion: v1
 data:
   ceilometer_polling.py: |
@@ -1021,11 +1021,13 @@ data:
     Usage: ceilometer_polling.py FILE OPTION...    OPTION: of ceilometer-polling
     """
 
+    import functools
     import os
     import pathlib
     import sys
 
     import internal_keystone
+    from ceilometer import neutron_client
     from ceilometer.cmd import polling
     from ceilometer.polling.manager import AgentManager
 
@@ -1055,9 +1057,16 @@ data:
         AgentManager.interval_task = interval_task
 
 
+    def use_internal_neutron() -> None:
+        """2026.1 passes the interface to openstacksdk under a name that it ignores."""
+        if sdk := getattr(neutron_client, "connection", None):
+            sdk.Connection.__init__ = functools.partialmethod(sdk.Connection.__init__, network_interface="internal")
+
+
     if __name__ == "__main__":
         tell(pathlib.Path(sys.argv.pop(1)))
         internal_keystone.use()
+        use_internal_neutron()
         polling.main()
   internal_keystone.py: |
     """Has a program speak to Keystone inside the cluster, whose keystoneclient would take the public URL, whatever its options say.
@@ -1102,7 +1111,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-central-programs-d7b091ad7c8d
+  name: ceilometer-central-programs-b834547bd778
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-conf-227c4d1ff17f

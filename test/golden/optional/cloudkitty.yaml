@@ -251,7 +251,7 @@ spec:
               - configMap:
                   name: cloudkitty-conf-7ef6c15bf14d
               - configMap:
-                  name: cloudkitty-api-paste-ini-1e97e49f9991
+                  name: cloudkitty-api-paste-ini-d61fdc858337
               - configMap:
                   name: cloudkitty-metrics-yml-eeccd7d8e53e
         - name: programs
@@ -455,7 +455,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-processor-programs-e390262f83a3
+                  name: cloudkitty-processor-programs-3a7560518def
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -501,7 +501,7 @@ spec:
     kind: Deployment
     name: cloudkitty-api
 ---
-# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-db-sync-2689f849adcf
+# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-db-sync-f70e3b1efdd8
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -513,7 +513,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-db-sync-2689f849adcf
+  name: cloudkitty-db-sync-f70e3b1efdd8
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -718,7 +718,7 @@ spec:
               - configMap:
                   name: cloudkitty-job-config
               - configMap:
-                  name: cloudkitty-api-paste-ini-1e97e49f9991
+                  name: cloudkitty-api-paste-ini-d61fdc858337
               - configMap:
                   name: cloudkitty-metrics-yml-eeccd7d8e53e
         - emptyDir: {}
@@ -888,7 +888,7 @@ spec:
               - configMap:
                   name: cloudkitty-register-programs-c32cf8f9cd13
 ---
-# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-storage-init-801f9c278cb1
+# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-storage-init-e171c67454c8
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -900,7 +900,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-storage-init-801f9c278cb1
+  name: cloudkitty-storage-init-e171c67454c8
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1105,24 +1105,29 @@ spec:
               - configMap:
                   name: cloudkitty-job-config
               - configMap:
-                  name: cloudkitty-api-paste-ini-1e97e49f9991
+                  name: cloudkitty-api-paste-ini-d61fdc858337
               - configMap:
                   name: cloudkitty-metrics-yml-eeccd7d8e53e
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-api-paste-ini-1e97e49f9991
+# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-api-paste-ini-d61fdc858337
 apiVersion: v1
 data:
   api_paste.ini: |
-    [pipeline:cloudkitty+keystone]
-    pipeline = healthcheck http_proxy_to_wsgi request_id authtoken api
+    [composite:cloudkitty+keystone]
+    use = egg:Paste#urlmap
+    / = authenticated
+    /healthcheck = healthcheck
+
+    [pipeline:authenticated]
+    pipeline = http_proxy_to_wsgi request_id authtoken api
 
     [app:api]
     paste.app_factory = cloudkitty.api.app:app_factory
 
-    [filter:healthcheck]
-    paste.filter_factory = oslo_middleware:Healthcheck.factory
+    [app:healthcheck]
+    paste.app_factory = oslo_middleware:Healthcheck.app_factory
 
     [filter:http_proxy_to_wsgi]
     paste.filter_factory = oslo_middleware.http_proxy_to_wsgi:HTTPProxyToWSGI.factory
@@ -1143,7 +1148,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-api-paste-ini-1e97e49f9991
+  name: cloudkitty-api-paste-ini-d61fdc858337
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-api-programs-4d22c3f427f8
@@ -1553,7 +1558,7 @@ metadata:
   name: cloudkitty-metrics-yml-eeccd7d8e53e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-processor-programs-e390262f83a3
+# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-processor-programs-3a7560518def
 apiVersion: v1
 data:
   cloudkitty_processor.py: |
@@ -1566,6 +1571,7 @@ data:
     import datetime
 
     from cloudkitty import service
+    from cloudkitty.cli.processor import main
     from oslo_config import cfg
 
     # Modules read options when they are imported.
@@ -1597,7 +1603,9 @@ data:
 
 
     Processor.process_scope = process_from_first_resource
-    orchestrator.CloudKittyServiceManager().run()
+    # main() would load the configuration a second time.
+    service.prepare_service = lambda: None
+    main()
   connected.py: |
     """Tells whether the processes of this container are connected to a server, from what the kernel knows.
 
@@ -1682,7 +1690,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-processor-programs-e390262f83a3
+  name: cloudkitty-processor-programs-3a7560518def
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-register-programs-c32cf8f9cd13

@@ -42,7 +42,7 @@ spec:
             - --http-socket=0.0.0.0:19090
             - --wsgi-file
             - /programs/wsgi_loader.py
-            - --set=application=freezer_api.service:initialize_app
+            - --set=application=freezer_wsgi:initialize_app
             - --processes=2
             - --threads=1
             - --master
@@ -75,6 +75,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: freezer-keystone
+            - name: PYTHONPATH
+              value: /programs
           image: ghcr.io/rackerlabs/genestack-images/freezer:2025.1-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -234,7 +236,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-api-programs-4d22c3f427f8
+                  name: freezer-api-programs-8cb677d025e7
         - emptyDir: {}
           name: state
 ---
@@ -684,9 +686,26 @@ metadata:
   name: freezer-api-conf-722613035d14
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-4d22c3f427f8
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-8cb677d025e7
 apiVersion: v1
 data:
+  freezer_wsgi.py: |
+    """Freezer's API for uWSGI. By itself it returns its version document as a string, which WSGI servers cannot send."""
+
+    from freezer_api.api.versions import Resource
+    from freezer_api.service import initialize_app
+    from oslo_utils.encodeutils import to_utf8
+
+    __all__ = ["initialize_app"]
+
+    build_versions = Resource._build_versions
+
+
+    def build_encoded_versions(resource: Resource, host_url: str) -> bytes:
+        return to_utf8(build_versions(resource, host_url))
+
+
+    Resource._build_versions = build_encoded_versions
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -832,7 +851,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-api-programs-4d22c3f427f8
+  name: freezer-api-programs-8cb677d025e7
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-database-py-24e283c27e46

@@ -16,6 +16,7 @@ const placement = {
     "keystone_authtoken.memcache_sasl_enabled",
     "keystone_authtoken.memcache_username",
     "oslo_policy.remote_timeout",
+    "workarounds.optimize_for_wide_provider_trees",
   ],
   removed: ["DEFAULT.use_eventlog", "database.use_tpool"],
   default: [

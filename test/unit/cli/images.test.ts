@@ -53,8 +53,8 @@ test("All images of the stack base are built here; of releases that are not, the
   const of = (service: "skyline" | "glance", release: string) =>
     originsOf({ ...settings, [service]: { ...settings[service], release } });
   assert.deepEqual(
-    of("skyline", "2025.1").published.map(({ name }) => name),
-    ["skyline:2025.1"],
+    of("skyline", "2025.2").published.map(({ name }) => name),
+    ["skyline:2025.2"],
   );
   assert.throws(() => of("glance", "2025.2"), /cannot build \S+openstack:2025\.2\n.*2024\.1, 2025\.1/);
 });

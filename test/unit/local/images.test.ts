@@ -39,8 +39,8 @@ test("A release that is not locked is refused with those that are", () => {
     }
     return assert.fail("it was accepted");
   };
-  assert.match(refused("openstack:2026.1"), /openstack:2026\.1.*2024\.1, 2025\.1;/s);
-  assert.match(refused("skyline:2025.1"), /skyline:2025\.1.*: 2024\.2;/s);
+  assert.match(refused("openstack:2026.2"), /openstack:2026\.2.*2024\.1, 2025\.1, 2026\.1;/s);
+  assert.match(refused("skyline:2025.2"), /skyline:2025\.2.*: 2024\.2, 2025\.1, 2026\.1;/s);
   assert.match(refused("stack:1"), /stack:1.*another registry/s);
 });
 

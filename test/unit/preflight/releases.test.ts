@@ -16,20 +16,27 @@ test("A release gets a warning from the day after its maintenance ends", () => {
 
 test("The warning names only the advisories of the installed services and their releases", () => {
   const [older, newer, ...others] = warnings({ glance: { release: "2025.1" } });
-  assert.match(older!, /^OpenStack 2024\.1 .*\(keystone\)\n {2}keystone: .*OSSA-2025-002.*\n {2}fix: /);
+  assert.match(older!, /^OpenStack 2024\.1 .*\(keystone\)\n {2}keystone: .*OSSA-2026-005.*\n {2}fix: /);
   assert.match(newer!, /^OpenStack 2025\.1 .*\(glance\)\n {2}glance: .* include OSSA-2026-038\n {2}fix: /);
   assert.deepEqual(others, []);
 });
 
 test("A release that has never been run gets a warning, even if it is unknown", () => {
-  for (const release of ["2026.1", "2031.1"])
+  for (const release of ["2025.2", "2026.2", "2031.1"])
     assert.deepEqual(
       warnings({ release }).map((warning) => warning.split("\n")[0]),
       [`this project has never run OpenStack ${release} (keystone, glance)`],
     );
 });
 
-test("A tested release is untested for a service that its image lacks", () => {
+test("Skyline's default release is untested for the other services", () => {
   assert.doesNotMatch(warnings({ services: undefined }).join(), /never run/);
-  assert.match(warnings({ services: undefined, release: "2025.1" }).join(), /never run .*\(skyline\)/);
+  assert.match(
+    warnings({ services: undefined, release: "2024.2" }).join(),
+    /never run .*\(keystone(?!.*skyline)/,
+  );
+});
+
+test("2026.1 gets no warning", () => {
+  assert.deepEqual(warnings({ services: undefined, release: "2026.1" }), []);
 });

@@ -3,11 +3,13 @@
 Usage: ceilometer_polling.py FILE OPTION...    OPTION: of ceilometer-polling
 """
 
+import functools
 import os
 import pathlib
 import sys
 
 import internal_keystone
+from ceilometer import neutron_client
 from ceilometer.cmd import polling
 from ceilometer.polling.manager import AgentManager
 
@@ -37,7 +39,14 @@ def tell(file: pathlib.Path) -> None:
     AgentManager.interval_task = interval_task
 
 
+def use_internal_neutron() -> None:
+    """2026.1 passes the interface to openstacksdk under a name that it ignores."""
+    if sdk := getattr(neutron_client, "connection", None):
+        sdk.Connection.__init__ = functools.partialmethod(sdk.Connection.__init__, network_interface="internal")
+
+
 if __name__ == "__main__":
     tell(pathlib.Path(sys.argv.pop(1)))
     internal_keystone.use()
+    use_internal_neutron()
     polling.main()

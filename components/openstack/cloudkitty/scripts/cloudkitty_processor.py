@@ -7,6 +7,7 @@ requests for each project, during which no other one is rated.
 import datetime
 
 from cloudkitty import service
+from cloudkitty.cli.processor import main
 from oslo_config import cfg
 
 # Modules read options when they are imported.
@@ -38,4 +39,6 @@ def process_from_first_resource(processor: Processor, scope: str) -> None:
 
 
 Processor.process_scope = process_from_first_resource
-orchestrator.CloudKittyServiceManager().run()
+# main() would load the configuration a second time.
+service.prepare_service = lambda: None
+main()

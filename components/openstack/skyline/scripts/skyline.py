@@ -6,6 +6,7 @@ OS_<GROUP>__<OPTION>: those are the secrets, under the names that oslo.config wo
 gunicorn takes this file as its configuration (--config). Run by itself it brings the tables up to date.
 """
 
+import functools
 import os
 import pathlib
 import re
@@ -37,9 +38,12 @@ def complete():
 
 
 def limit_connections(most):
-    """Skyline would let each process open 100 connections, and has no option for it."""
+    """Skyline would let each process open 100 connections (15 since 2025.2), and has no option for it."""
     from skyline_apiserver.db import base
 
+    if hasattr(base, "create_engine"):
+        base.create_engine = functools.partial(base.create_engine, pool_size=most, max_overflow=0)
+        return
     database = base.Database
     base.Database = lambda url, **options: database(url, **{**options, **tls(url), "maxsize": most})
 

@@ -1,0 +1,45 @@
+import assert from "node:assert/strict";
+import { before, test } from "node:test";
+import { project } from "../../lib/paths";
+import { attempt, run } from "../../lib/run";
+import { servicesOverlay } from "../../local/services-overlay";
+import { up } from "../../local/up";
+import { serviceNames } from "../../settings/schema";
+
+/* A new `aio` with all services, on the release that the README recommends. */
+
+const release = "2026.1";
+
+before(async () => {
+  const overlay = servicesOverlay(serviceNames, release);
+  Object.assign(process.env, await up({ stack: "aio", cluster: "local", overlay }));
+  // With it, the files below would report in the runner's binary format.
+  delete process.env.NODE_TEST_CONTEXT;
+});
+
+test(`All services run ${release}`, async () => {
+  const components: { release?: string }[] = JSON.parse(
+    await run("genestack", ["versions", "--stack=aio", "--json"]),
+  );
+  assert.deepEqual(
+    components.flatMap((component) => component.release ?? []),
+    serviceNames.map(() => release),
+  );
+});
+
+for (const file of ["services/all", "services/catalog", "services/related", "e2e/1-instance"])
+  test(`${file} passes on ${release}`, async (context) => {
+    const args = ["--import=tsx", "--test", "--test-reporter=spec", `test/${file}.test.ts`];
+    const { code, stdout, stderr } = await attempt("node", args, { cwd: project, timeout: 1800 });
+    assert.equal(code, 0, stdout + stderr);
+    context.diagnostic(/pass [1-9]\d*/.exec(stdout)![0]);
+  });
+
+test(`Tempest's smoke tests pass on ${release}`, async (context) => {
+  const { code, stdout, stderr } = await attempt("make", ["tempest", "TESTS=smoke"], {
+    cwd: project,
+    timeout: 3000,
+  });
+  assert.equal(code, 0, stdout + stderr);
+  context.diagnostic(stdout);
+});
