@@ -51,7 +51,7 @@ export function addStackCommands(program: CliCommand): void {
     .command("upgrade")
     .explain(
       "List or apply the steps to a newer OpenStack release",
-      "Prints the stack file changes in order, each with its plan. Changes nothing, and needs no cluster.",
+      "Without --apply it only prints the steps, each with its plan, and needs no cluster.",
       "With --apply it runs them, each after a backup and followed by a health check. Run it again to continue after a failure.",
       "See docs/upgrade-openstack.md.",
     )

@@ -69,14 +69,8 @@ export async function applyUpgrade(release: string, options: ApplyOptions): Prom
     const allowChanges = options.allowChanges || resumes || !isFirst;
     const previous = stages[index - 1]?.file ?? original;
     const current = isFirst ? target : await findCloud(stack);
-    if (
-      !(await deploy(current, previous, stage, release, {
-        ...options,
-        allowChanges,
-        yes: options.yes || !isFirst,
-      }))
-    )
-      return undefined;
+    const stageOptions = { ...options, allowChanges, yes: options.yes || !isFirst };
+    if (!(await deploy(current, previous, stage, release, stageOptions))) return undefined;
     await checkHealth();
   }
   console.log(`All services have ${release} or a newer release.`);

@@ -76,7 +76,7 @@ test("keys are mounted where the configuration looks for them", () => {
   assert.equal(options.fernet_tokens.key_repository, volumes["fernet-keys"].path);
   assert.equal(options.fernet_receipts.key_repository, volumes["fernet-keys"].path);
   assert.equal(options.credential.key_repository, volumes["credential-keys"].path);
-  for (const { secret } of [volumes["fernet-keys"], volumes["credential-keys"]])
+  for (const [, { secret }] of Object.entries(volumes).filter(([name]) => name !== "programs"))
     assert.equal(description.secrets[secret.replace("keystone-", "") as "fernet-keys"], "filled");
 });
 
