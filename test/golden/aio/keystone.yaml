@@ -239,7 +239,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-api-programs-83b0201dd20d
+                  name: keystone-api-programs-b70b0836fdf4
         - emptyDir: {}
           name: state
 ---
@@ -1784,7 +1784,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-83b0201dd20d
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-b70b0836fdf4
 apiVersion: v1
 data:
   keystone_api.py: |
@@ -1804,7 +1804,7 @@ data:
     application = wsgi.initialize_public_application()
 
     # After the application, which loads the configuration that the API's modules read.
-    from keystone.api._shared.EC2_S3_Resource import ResourceBase  # noqa: E402
+    from keystone.api._shared.EC2_S3_Resource import ResourceBase
 
     verify_signature = ResourceBase.handle_authenticate
 
@@ -1964,7 +1964,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-api-programs-83b0201dd20d
+  name: keystone-api-programs-b70b0836fdf4
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-py-71ee6b9e967c

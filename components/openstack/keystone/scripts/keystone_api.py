@@ -14,7 +14,7 @@ from keystone.server import wsgi
 application = wsgi.initialize_public_application()
 
 # After the application, which loads the configuration that the API's modules read.
-from keystone.api._shared.EC2_S3_Resource import ResourceBase  # noqa: E402
+from keystone.api._shared.EC2_S3_Resource import ResourceBase
 
 verify_signature = ResourceBase.handle_authenticate
 
