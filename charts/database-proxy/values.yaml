@@ -2,6 +2,9 @@
 image: docker.io/library/haproxy:3.0.11
 # Service that leads to the server that takes writes.
 primary: database-primary
+# Service of the other nodes, and the proxy's port for reads. Without the Service there is no such port.
+secondary: ""
+readerPort: 3307
 # Names of the servers' pods, in the order in which one is chosen while that Service leads nowhere.
 servers: []
 # Port of servers and proxy.

@@ -24,6 +24,8 @@ export class DatabaseAccount extends pulumi.ComponentResource {
   readonly databases: string[];
   readonly host: string;
   readonly port: number;
+  /** Port of `host` that routes to the read replicas, if there are any. */
+  readonly readerPort?: number;
   /** Letters and digits, so that it can stand in a URL as it is. Secret output. */
   readonly password: pulumi.Output<string>;
   /** Changes with the password. */
@@ -38,6 +40,7 @@ export class DatabaseAccount extends pulumi.ComponentResource {
     this.databases = args.databases;
     this.host = database.host;
     this.port = database.port;
+    this.readerPort = database.proxy?.readerPort;
     this.secretName = `${objectName(user)}-database`;
     const labels = labelsOf(objectName(user), objectName(user), "database");
     const { secret, password, version } = createCredentials(

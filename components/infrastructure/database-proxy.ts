@@ -9,6 +9,8 @@ export interface DatabaseProxyArgs {
   image: string;
   /** Service of that database which leads to the server that takes writes; it must be there. */
   primary: string;
+  /** Service of the other nodes. Default: the proxy has no port for reads. */
+  secondary?: string;
   /** Pods of the database's servers, in the order in which one is chosen while that Service leads nowhere. */
   servers: string[];
   /** Seconds between two questions of a node's proxy to a server whether it takes part in the cluster. Default: 1. */
@@ -27,10 +29,15 @@ export class DatabaseProxy extends pulumi.ComponentResource {
   /** DNS name for clients. */
   readonly host: string;
   readonly port = mariadbPort;
+  /** Port that routes to the read replicas, if there is one. */
+  readonly readerPort?: number;
 
   constructor(name: string, args: DatabaseProxyArgs, opts?: pulumi.ComponentResourceOptions) {
     super("genestack:infrastructure:DatabaseProxy", name, {}, opts);
     this.host = `${name}.${args.namespace}.svc`;
+    // A patch that replaces the configuration may not listen on that port.
+    const secondary = JSON.stringify(args.patches ?? []).includes("haproxy.cfg") ? undefined : args.secondary;
+    if (secondary) this.readerPort = mariadbPort + 1;
     new HelmChart(
       `${name}-chart`,
       {
@@ -40,6 +47,7 @@ export class DatabaseProxy extends pulumi.ComponentResource {
         values: {
           ...{ image: args.image, primary: args.primary, servers: args.servers },
           port: mariadbPort,
+          ...(secondary ? { secondary, readerPort: this.readerPort! } : {}),
           check: { seconds: args.checkSeconds ?? 1 },
           priorityClassName: args.priorityClassName ?? "",
         },

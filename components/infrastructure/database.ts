@@ -61,7 +61,14 @@ export class Database extends pulumi.ComponentResource {
     if (args.replicas > 1 && proxy)
       this.proxy = new DatabaseProxy(
         `${name}-proxy`,
-        { ...proxy, namespace, priorityClassName, primary, servers: podNames(name, args.replicas) },
+        {
+          ...proxy,
+          namespace,
+          priorityClassName,
+          primary,
+          secondary: `${name}-secondary`,
+          servers: podNames(name, args.replicas),
+        },
         { parent: this, dependsOn: resource },
       );
     this.host = this.proxy?.host ?? `${primary}.${namespace}.svc`;

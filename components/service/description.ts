@@ -240,6 +240,11 @@ export interface Workload
   consumer?: true;
   /** Its process exits if its first database connection is refused, so the pod waits for the database. Default: it retries. */
   awaitsDatabase?: true;
+  /**
+   * Database -> which of its read transactions go to the read replicas: all, or those that the service marks as asynchronous.
+   * Only for code that neither writes nor locks in such a transaction. Default: none.
+   */
+  replicaReads?: Record<string, "all" | "asynchronous">;
   /** It keeps running through a restore, because it neither registers in the database nor caches its rows. Default: false. */
   stateless?: boolean;
 }

@@ -27,6 +27,9 @@ function namespacePorts(
 ): number[] {
   const ports = [
     ...(database ? [database.port] : []),
+    ...(database?.readerPort && Object.values(workloads).some(({ replicaReads }) => replicaReads)
+      ? [database.readerPort]
+      : []),
     // When internalTls changes, old pods still use the other port, and oslo.messaging cannot shut down while it is disconnected.
     ...(queue ? [...amqpPorts, queue.port] : []),
     ...cache.servers.map((server) => Number(server.split(":")[1])),

@@ -5,6 +5,7 @@ import { mainWorkload, type Pod, type ServiceDescription, type Workload } from "
 import { hostCacheEnvironment } from "./host-network";
 import { limitsEnvironment } from "./limits";
 import { noClients, portBehindProxy, PROGRAMS, python, withImports } from "./program";
+import { readReplicaEnvironment } from "./read-replicas";
 import { sharedEnvironment } from "./shared-config";
 import type { Surroundings } from "./surroundings";
 import type { EnvValues, PodValues, ServiceValues, VolumeValues, WorkloadValues } from "./values";
@@ -111,7 +112,13 @@ export function workloadValues(
     ...Object.values(beside ?? {}),
   ];
   const limits = workload.accounts === false ? [] : limitsEnvironment(description);
-  const env = [...(workload.env ?? []), ...portVariable(workload, proxy), ...limits];
+  const readers = readReplicaEnvironment(
+    workload,
+    description,
+    around,
+    config[Object.keys(description.config)[0]!] ?? {},
+  );
+  const env = [...(workload.env ?? []), ...portVariable(workload, proxy), ...limits, ...readers];
   const enforces = description.catalog.some((entry) => entry.workload === name) ? "all" : undefined;
   const pod = podValues({ enforces, ...workload, command, env }, description, around, config, further);
   const { database } = around;

@@ -1,7 +1,7 @@
 import { isIni } from "../../releases/catalogue/ini";
 import type { Configuration, Groups } from "./configuration";
 import { environmentName } from "./configuration";
-import { databaseOption, hasUser, type ServiceDescription } from "./description";
+import { type DatabaseOption, databaseOption, hasUser, type ServiceDescription } from "./description";
 import { authorityFile, databaseTls } from "./internal-tls";
 import { limitsGroup, limitsOptions } from "./limits";
 import type { Surroundings } from "./surroundings";
@@ -103,22 +103,33 @@ function databaseGroups({ databases }: ServiceDescription): Groups {
 export const hasDatabaseAccount = ({ env = [] }: Pick<PodValues, "env">): boolean =>
   env.some(({ name }) => name === "DATABASE_PASSWORD");
 
+/** The URL of one of the service's databases. Kubernetes fills in the password. */
+export function databaseUrl(
+  name: string,
+  where: string | DatabaseOption,
+  { database, internalTls }: Surroundings,
+  port = database!.port,
+): string {
+  const at = `${database!.user}:$(DATABASE_PASSWORD)@${database!.host}:${port}`;
+  const query = `charset=utf8mb4${internalTls ? `&${databaseTls}` : ""}`;
+  return `${databaseOption(where).dialect}://${at}/${name}?${query}`;
+}
+
 function databaseEnvironment(
   { databases }: ServiceDescription,
-  { database, internalTls }: Surroundings,
+  around: Surroundings,
   wanted: string[],
 ): EnvValues[] {
+  const { database } = around;
   const known = wanted.filter((name) => databases[name] !== null);
   if (!database || known.length === 0) return [];
-  const at = `${database.user}:$(DATABASE_PASSWORD)@${database.host}:${database.port}`;
-  const query = `charset=utf8mb4${internalTls ? `&${databaseTls}` : ""}`;
   return [
     { name: "DATABASE_PASSWORD", secret: database.secretName, key: database.passwordKey },
     ...known.map((name) => {
-      const { group, option, dialect } = databaseOption(databases[name]!);
+      const { group, option } = databaseOption(databases[name]!);
       return {
         name: environmentName(group, option),
-        value: `${dialect}://${at}/${name}?${query}`,
+        value: databaseUrl(name, databases[name]!, around),
       };
     }),
   ];

@@ -38,7 +38,7 @@ export interface Surroundings {
   /** Name of the last restore of its databases. */
   restore?: string;
   /** Nothing for a service without databases. */
-  database?: Account;
+  database?: Account & { readerPort?: number };
   /** `notifications`: the vhost that takes them, where one does. */
   queue?: Account & { vhost: string; notifications?: string };
   /** `nodeServers`: the same memcached pods through the proxy on each node. Default: `servers`. */

@@ -12,6 +12,8 @@ export interface Request {
   body?: unknown;
   /** Whether the body is sent in two chunks, without Content-Length. */
   chunked?: boolean;
+  /** Default: the CAs that were trusted when the process started. */
+  ca?: Buffer;
 }
 
 export interface Response {
@@ -21,7 +23,10 @@ export interface Response {
 }
 
 /** Sends one HTTP/1.1 request on a connection of its own. Unlike `fetch`, it lets the caller choose the framing. */
-export async function send(url: string, { method, headers, body, chunked }: Request = {}): Promise<Response> {
+export async function send(
+  url: string,
+  { method, headers, body, chunked, ca }: Request = {},
+): Promise<Response> {
   const data =
     body === undefined ? undefined : Buffer.from(typeof body === "string" ? body : JSON.stringify(body));
   const framing = data && {
@@ -32,6 +37,7 @@ export async function send(url: string, { method, headers, body, chunked }: Requ
     method: method ?? (data ? "POST" : "GET"),
     headers: { accept: "application/json", ...framing, ...headers },
     agent: false,
+    ca,
   });
   if (data) request.write(data.subarray(0, 5));
   request.end(data?.subarray(5));

@@ -57,6 +57,21 @@ listen database
 {{- range .Values.servers }}
   server {{ . }} "${ {{- include "proxy.address" . -}} }:{{ $.Values.port }}" backup track servers/{{ . }} tcp-ut 6s
 {{- end }}
+{{- with .Values.secondary }}
+
+listen readers
+  bind :{{ $.Values.readerPort }}
+  balance leastconn
+  # Only the Service knows which node is the writer, but it keeps a lost node for up to a minute. So while any node fails
+  # its check, reads go to all that pass, the writer included.
+  use-server secondary if { nbsrv(servers) eq {{ len $.Values.servers }} }
+  server secondary "${ {{- include "proxy.address" . -}} }:{{ $.Values.port }}" weight 0 tcp-ut 6s
+{{- range $.Values.servers }}
+  server {{ . }} "${ {{- include "proxy.address" . -}} }:{{ $.Values.port }}" track servers/{{ . }} tcp-ut 6s
+{{- end }}
+  # The checks depend on the Kubernetes API, and all fail while that is down.
+  server primary "${ {{- include "proxy.address" $.Values.primary -}} }:{{ $.Values.port }}" backup tcp-ut 6s
+{{- end }}
 
 backend servers
   option httpchk GET {{ .Values.check.path }}

@@ -40,6 +40,10 @@ spec:
           ports:
             - name: mariadb
               containerPort: {{ .Values.port }}
+            {{- if .Values.secondary }}
+            - name: readers
+              containerPort: {{ .Values.readerPort }}
+            {{- end }}
           lifecycle:
             preStop:
               exec:

@@ -13,6 +13,9 @@ spec:
         - podSelector: {}
       ports:
         - port: {{ .Values.port }}
+        {{- if .Values.secondary }}
+        - port: {{ .Values.readerPort }}
+        {{- end }}
   egress:
     - to:
         - podSelector: {}

@@ -15,6 +15,11 @@ spec:
     - name: mariadb
       port: {{ .Values.port }}
       targetPort: mariadb
+    {{- if .Values.secondary }}
+    - name: readers
+      port: {{ .Values.readerPort }}
+      targetPort: readers
+    {{- end }}
 {{- range .Values.servers }}
 ---
 # An address that a server keeps, ready or not: the proxies look for themselves how it is.

@@ -181,6 +181,7 @@ export function cinder({
         health: "/healthcheck",
         // tooz connects at startup and does not retry.
         awaitsDatabase: true,
+        replicaReads: { cinder: "all" },
         // For a volume that is being attached.
         env: [locksInDatabase("cinder", { database, internalTls })],
         // Last in an upgrade: it would accept requests that the others cannot carry out yet.

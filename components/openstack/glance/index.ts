@@ -119,6 +119,7 @@ export function glance({
         requests: (workers) => 64 * workers,
         health: "/healthcheck",
         stateless: true,
+        replicaReads: { glance: "all" },
         // Time to finish the upload of a large image: told to stop, it would end at once.
         gracePeriod: 300,
         leave: noClients(port),

@@ -118,6 +118,7 @@ export function heat({
       engine: consumer([`${environment}/bin/heat-engine`], {
         // Which types of resources users may have.
         enforces: "all",
+        replicaReads: { heat: "all" },
         env: [
           { name: "OS_DEFAULT__AUTH_ENCRYPTION_KEY", secret: encryption.secret, key: encryption.key },
           { name: "OS_DEFAULT__STACK_DOMAIN_ADMIN_PASSWORD", secret: "heat-domain-admin", key: "password" },

@@ -144,7 +144,7 @@ type Given = Pick<
 > & { internalTls?: object; release?: string };
 
 function apiWorkload(release = ""): Workload {
-  const options = { port: apiPort, health: "/healthcheck" };
+  const options = { port: apiPort, health: "/healthcheck", replicaReads: { keystone: "all" } } as const;
   return release < "2024.2"
     ? wsgi("keystone_api:application=", { ...options, ...importable("keystone_api.py") })
     : wsgi("keystone.server.wsgi:initialize_public_application", options);

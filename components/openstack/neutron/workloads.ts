@@ -39,6 +39,7 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
     ...port,
     // Each worker registers in the table ovn_hash_ring.
     stateless: false,
+    replicaReads: { neutron: "all" },
     env: [...common.env, { name: "OS_NEUTRON_CONFIG_FILES", value: files.join(";") }],
   });
   // By it the workers tell their entries in the table ovn_hash_ring from those of the pod's former processes. uwsgi itself

@@ -8,7 +8,8 @@ import { environmentName } from "../../service/configuration";
 import { consumer, type Pod, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { keyManager, keyManagerClient } from "../../service/key-manager";
-import { environment, pythonCommand } from "../../service/program";
+import { environment, importable, pythonCommand } from "../../service/program";
+import { hasSynchronousReader } from "../../service/read-replicas";
 import { seed } from "../../service/seed";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { serviceClean } from "../../service/service-clean";
@@ -136,7 +137,7 @@ const wsgiApplications = (release = ""): Record<"api" | "metadata", string> =>
         api: "nova.api.openstack.compute.wsgi:init_application",
         metadata: "nova.api.metadata.wsgi:init_application",
       }
-    : { api: "nova.wsgi.osapi_compute:application=", metadata: "nova.wsgi.metadata:application=" };
+    : { api: "nova_api:application=", metadata: "nova.wsgi.metadata:application=" };
 
 export function nova(args: NovaSurroundings) {
   const { region, keystone, compute, computeGroups, console = "novnc", neutron, workers = 1 } = args;
@@ -150,6 +151,7 @@ export function nova(args: NovaSurroundings) {
   const consoleUrl = args.exposed?.novncproxy?.publicUrl ?? originOf("nova-novncproxy", novnc.port, args);
   const driver = computeOptions(compute);
   const applications = wsgiApplications(args.release);
+  const cellReaders = hasSynchronousReader(args.release ?? "") ? importable("nova_api.py") : undefined;
   const { programFiles, computeFiles, apiFiles } = fileLayout((args.patches ?? []).length > 0);
   const ofApis = ["nova.conf", ...apiFiles];
   const machines = args.bareMetal ? bareMetal(region, keystone.internalUrl, computeFiles) : undefined;
@@ -168,7 +170,10 @@ export function nova(args: NovaSurroundings) {
       // No StatefulSets as the ones below: they take no messages but replies, and scale with their load.
       api: {
         ...wsgi(applications.api, { port: endpoints.api.port, health: "/" }),
-        env: api("nova-api", ofApis),
+        env: [...api("nova-api", ofApis), ...(cellReaders?.env ?? [])],
+        volumes: cellReaders?.volumes,
+        // Never `nova`, which cell0 would inherit: scripts/nova_api.py.
+        replicaReads: { nova_api: "all" },
         files: ofApis,
         dependsOn: ["StatefulSet/conductor", "StatefulSet/scheduler"],
       },
@@ -179,7 +184,12 @@ export function nova(args: NovaSurroundings) {
         files: ofApis,
         ...afterConductor,
       },
-      conductor: consumer([`${environment}/bin/nova-conductor`], { env: pools, init: awaitPlacement }),
+      conductor: consumer([`${environment}/bin/nova-conductor`], {
+        env: pools,
+        init: awaitPlacement,
+        // The periodic tasks of the compute nodes, which never read cell0.
+        replicaReads: { nova: "asynchronous" },
+      }),
       scheduler: consumer(scheduler, {
         env: pools,
         init: awaitPlacement,

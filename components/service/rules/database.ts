@@ -144,7 +144,8 @@ const CELLS = 2;
 
 /** What one process may open to its databases. */
 function connectionsOf(service: ServiceView, container: ContainerView, problems: Broken[]): number {
-  const urls = urlsOf(service, container);
+  // The limit is per node, and the read replicas have fewer connections than the writer.
+  const urls = urlsOf(service, container).filter(({ option }) => option !== "slave_connection");
   // Told to a program that has no option for it.
   const told = container.environment.DATABASE_CONNECTIONS;
   if (told && "text" in told) return urls.length * Number(told.text);
