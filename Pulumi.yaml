@@ -34,6 +34,12 @@ config:
   genestack:internalTls:
     description: Whether connections between the services, and to MariaDB, RabbitMQ and memcached, use TLS. To use an existing ClusterIssuer, set issuer to its name.
     default: "false"
+  genestack:nodeCertificates:
+    description: Whether each node has its own certificates for libvirt and OVN, and OVN enforces RBAC. Before you change it on a running cloud, read docs/security.md.
+    default: "false"
+  genestack:audit:
+    description: Whether the APIs write CADF audit events to their logs.
+    default: "false"
   genestack:imageRegistry:
     description: Registry that holds all images. If empty, the public registries are used.
     default: ""

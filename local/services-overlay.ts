@@ -3,13 +3,13 @@ import { join } from "node:path";
 import { state } from "../lib/paths";
 
 /** A folder for GENESTACK_OVERLAY, by which both stacks have these services. */
-export function servicesOverlay(services: string[], release?: string): string {
+export function servicesOverlay(services: string[], settings: object = {}): string {
   const folder = join(state, "overlay");
   mkdirSync(folder, { recursive: true });
   for (const stack of ["aio", "base"])
     writeFileSync(
       join(folder, `Pulumi.${stack}.yaml`),
-      JSON.stringify({ config: { "genestack:services": services, "genestack:release": release } }),
+      JSON.stringify({ config: { "genestack:services": services, ...settings } }),
     );
   return folder;
 }

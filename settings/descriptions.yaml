@@ -42,6 +42,16 @@ internalTls:
   alsoAccepts: { type: boolean }
   whole: true
   example: { issuer: corp }
+nodeCertificates:
+  description: Whether each node has its own certificates for libvirt and OVN, and OVN enforces RBAC. Before you change it on a running cloud, read docs/security.md.
+  type: boolean
+  alsoAccepts: { type: boolean }
+  example: true
+audit:
+  description: Whether the APIs write CADF audit events to their logs.
+  type: boolean
+  alsoAccepts: { type: boolean }
+  example: true
 
 "*.patches":
   description: Strategic merge or JSON 6902 patches for the rendered objects, each with a kustomize-style target.
@@ -224,9 +234,13 @@ mariadbOperator.replicas: &operatorReplicas
   description: Replicas of each operator Deployment.
   footprint: operators
   example: 3
+mariadbOperator.extraNamespaces: &operatorNamespaces
+  description: Existing namespaces that the operator manages besides openstack. It can read their Secrets.
+  example: [billing]
 rabbitmqOperators:
   description: RabbitMQ's cluster operator and messaging topology operator.
 rabbitmqOperators.replicas: *operatorReplicas
+rabbitmqOperators.extraNamespaces: *operatorNamespaces
 
 database:
   description: MariaDB.

@@ -35,7 +35,14 @@ const inMebibytes = z.preprocess(
   z.int().min(16),
 );
 
-const operator = z.strictObject({ replicas: z.int().min(1).optional(), patches });
+const namespaceName = z.string().regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, "the name of a namespace");
+const operator = z.strictObject({
+  replicas: z.int().min(1).optional(),
+  extraNamespaces: z.array(namespaceName).optional(),
+  patches,
+});
+
+const flag = z.stringbool({ truthy: ["true"], falsy: ["false"] });
 
 /** A user of `imageRegistry`. */
 const imageRegistryLogin = z
@@ -73,6 +80,8 @@ export const schema = z.strictObject({
   gateway,
   /** Whether services speak TLS with each other, and with database, queue and cache. */
   internalTls,
+  nodeCertificates: flag.default(false),
+  audit: flag.default(false),
   /** Registry that holds all images, instead of the public ones. */
   imageRegistry: z.string().default(""),
   /** Who pulls images from it, where it asks. Encrypted in the stack file. */
@@ -80,7 +89,7 @@ export const schema = z.strictObject({
   /** StorageClass of every volume; the cluster's default where empty. */
   storageClass: z.string().default(""),
   /** Whether databases, images, keys and vhosts stay when the stack is destroyed. */
-  retainData: z.stringbool({ truthy: ["true"], falsy: ["false"] }).default(true),
+  retainData: flag.default(true),
   services: z.array(z.enum(serviceNames)).default(defaultServices),
   /** How the databases are saved. */
   backup: backup.extend({ patches }).prefault({}),

@@ -12,6 +12,8 @@ cpu: 10m
 priorityClassName: ""
 # HAProxy for a proxy on each node, also without TLS. NetworkPolicies admit host-network clients only to pods on their own node.
 proxyImage: ""
+# Admits no client by itself: each brings its own NetworkPolicy. Otherwise all pods of the namespace are admitted.
+restricted: false
 # TLS from node to node, for clients that speak none: `proxyImage` is HAProxy, `certificate` the servers' Secret of type
 # kubernetes.io/tls, and `trust` a Secret whose ca.crt vouches for it. Clients go to a port of the Service `<release>-proxy`
 # for each server, from 11211 on.

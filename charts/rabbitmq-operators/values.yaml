@@ -1,5 +1,7 @@
 # Replicas of each operator; one leads, the others stand by.
 replicas: 1
+# Namespaces that they watch; empty for all.
+watchNamespaces: []
 clusterOperator:
   # Image reference with tag or digest.
   image: ghcr.io/rabbitmq/cluster-operator:2.22.1

@@ -28,6 +28,8 @@ export interface CacheArgs {
   proxyImage?: string;
   /** Default: none is spoken. */
   tls?: CacheTls;
+  /** Whether each client needs a NetworkPolicy of its own, as OpenStack services have. Default: the namespace is admitted. */
+  restricted?: boolean;
   /** PriorityClass of the pods. Default: the cluster's. */
   priorityClassName?: string;
   /** Applied to the objects of charts/memcached. */
@@ -43,6 +45,9 @@ export class Cache extends pulumi.ComponentResource {
   readonly servers: string[];
   /** The same in the same order for host-network pods: ports of the proxy on their node, if there is one. */
   readonly nodeServers: string[];
+  readonly namespace: string;
+  /** If it is `restricted`: the labels that a client's NetworkPolicy selects. They cover memcached and its proxies. */
+  readonly endpointLabels?: Record<string, string>;
 
   constructor(name: string, args: CacheArgs, opts?: pulumi.ComponentResourceOptions) {
     super("genestack:infrastructure:Cache", name, {}, opts);
@@ -53,6 +58,8 @@ export class Cache extends pulumi.ComponentResource {
     const proxied = ordinals.map((ordinal) => `${name}-proxy.${args.namespace}.svc:${11211 + ordinal}`);
     this.servers = args.tls ? proxied : direct;
     this.nodeServers = args.tls || args.proxyImage ? proxied : direct;
+    this.namespace = args.namespace;
+    if (args.restricted) this.endpointLabels = { "app.kubernetes.io/instance": name };
     new HelmChart(
       `${name}-chart`,
       {
@@ -62,6 +69,7 @@ export class Cache extends pulumi.ComponentResource {
         values: {
           ...{ image: args.image, replicas: args.replicas, memory: args.memory },
           priorityClassName: args.priorityClassName ?? "",
+          restricted: args.restricted ?? false,
           ...(args.proxyImage ? { proxyImage: args.proxyImage } : {}),
           ...(args.tls ? { tls: { ...args.tls } } : {}),
         },

@@ -1,7 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
-import { HelmChart, type Patch, type Values } from "../chart";
+import { HelmChart, type KubeObject, type Patch, type Values } from "../chart";
 import { vendoredChart } from "./charts";
 import { createDefinitions } from "./definitions";
+import { agentBindingRights, bindInNamespaces } from "./operator-scope";
 import { leaveLostNodes, overNodes } from "./placement";
 import { splitImage } from "./resources";
 import { reachable } from "./webhook";
@@ -10,8 +11,10 @@ import { reachable } from "./webhook";
 export const mariadbOperatorVersion = "25.10.4";
 
 export interface MariadbOperatorArgs {
-  /** Namespace of the operator; it watches all namespaces. */
+  /** Namespace of the operator. */
   namespace: string;
+  /** Existing namespaces that it manages and has rights in. Default: all. */
+  watchNamespaces?: string[];
   /** Image of the operator, which is also the init container and the agent beside each MariaDB server. */
   image: string;
   /** Replicas of the operator, its webhook and its certificate controller. From 2 on, one leads. */
@@ -46,6 +49,7 @@ export class MariadbOperator extends pulumi.ComponentResource {
           ...(args.replicas > 1 ? [lateLeave] : []),
           ...(args.patches ?? []),
         ],
+        postRender: (objects) => scoped(objects, args),
       },
       { parent: this, dependsOn: [crds] },
     );
@@ -53,9 +57,21 @@ export class MariadbOperator extends pulumi.ComponentResource {
   }
 }
 
+function scoped(objects: KubeObject[], { watchNamespaces }: MariadbOperatorArgs): KubeObject[] {
+  const name = "mariadb-operator";
+  const binding = objects.find(
+    ({ kind, metadata }) => kind === "ClusterRoleBinding" && metadata.name === name,
+  );
+  if (!watchNamespaces || !binding) return objects;
+  return [...bindInNamespaces(objects, [name], watchNamespaces), ...agentBindingRights(binding)];
+}
+
 /** Values of the operator's chart. */
 export function operatorValues(
-  args: Pick<MariadbOperatorArgs, "image" | "replicas" | "priorityClassName" | "clusterDomain">,
+  args: Pick<
+    MariadbOperatorArgs,
+    "image" | "replicas" | "priorityClassName" | "clusterDomain" | "watchNamespaces"
+  >,
 ): Values {
   const several = args.replicas > 1;
   const workload = (name: string, memoryLimit: string): Values => ({
@@ -87,6 +103,9 @@ export function operatorValues(
     ...workload("mariadb-operator", "512Mi"),
     ...(args.clusterDomain ? { clusterName: args.clusterDomain } : {}),
     extraArgs: setAccountsAgain,
+    ...(args.watchNamespaces
+      ? { extraEnv: [{ name: "WATCH_NAMESPACE", value: args.watchNamespaces.join() }] }
+      : {}),
     metrics: { enabled: false },
     webhook: workload("mariadb-operator-webhook", "256Mi"),
     // Issues the webhook's certificate; cert-manager is not needed for it.

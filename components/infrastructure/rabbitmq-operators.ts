@@ -2,14 +2,17 @@ import * as pulumi from "@pulumi/pulumi";
 import { HelmChart, type Patch, type Values } from "../chart";
 import { ownChart } from "./charts";
 import { createDefinitions } from "./definitions";
+import { bindInNamespaces } from "./operator-scope";
 
 /** Releases of the two operators; the CRDs come from the same ones. */
 export const rabbitmqClusterOperatorVersion = "2.22.1";
 export const messagingTopologyOperatorVersion = "1.20.1";
 
 export interface RabbitmqOperatorsArgs {
-  /** Namespace of the operators; they watch all namespaces. */
+  /** Namespace of the operators. */
   namespace: string;
+  /** Existing namespaces that they manage and have rights in. Default: all. */
+  watchNamespaces?: string[];
   images: {
     /** Image of the cluster operator, which makes brokers from RabbitmqCluster objects. */
     cluster: string;
@@ -48,9 +51,18 @@ export class RabbitmqOperators extends pulumi.ComponentResource {
           priorityClassName: args.priorityClassName ?? "",
           clusterOperator: { image: args.images.cluster },
           topologyOperator: { image: args.images.topology, trust: args.trust ?? "" },
+          watchNamespaces: args.watchNamespaces ?? [],
           ...args.values,
         },
         patches: args.patches,
+        postRender: (objects) =>
+          args.watchNamespaces
+            ? bindInNamespaces(
+                objects,
+                ["rabbitmq-cluster-operator", "messaging-topology-operator"],
+                args.watchNamespaces,
+              )
+            : objects,
       },
       { parent: this, dependsOn: [crds] },
     );

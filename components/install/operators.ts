@@ -19,12 +19,15 @@ export interface Operators extends Controllers {
  */
 export function installOperators(
   spec: Spec,
-  { parent, priorityClass }: Foundation,
+  { parent, priorityClass, namespace: cloudNamespace }: Foundation,
   start: Promise<unknown>,
 ): Operators {
   const { settings, footprint } = spec;
   const namespace = createNamespace("operators", settings, parent);
-  const opts = { parent, dependsOn: start.then((): pulumi.Resource[] => [namespace, priorityClass]) };
+  const opts = {
+    parent,
+    dependsOn: start.then((): pulumi.Resource[] => [namespace, cloudNamespace, priorityClass]),
+  };
   const controllers = createControllers(spec, priorityClassName, opts);
   const internalTls = createInternalCa(settings, { parent, dependsOn: controllers.certManager });
   const image = images(settings.imageRegistry);
@@ -36,6 +39,7 @@ export function installOperators(
       image: image.mariadbOperator,
       clusterDomain: settings.clusterDomain,
       replicas: settings.mariadbOperator.replicas ?? footprint.operators,
+      watchNamespaces: watched(settings.mariadbOperator),
       patches: settings.mariadbOperator.patches,
     },
     opts,
@@ -47,12 +51,17 @@ export function installOperators(
       trust: internalTls?.trust,
       images: { cluster: image.rabbitmqClusterOperator, topology: image.messagingTopologyOperator },
       replicas: settings.rabbitmqOperators.replicas ?? footprint.operators,
+      watchNamespaces: watched(settings.rabbitmqOperators),
       patches: settings.rabbitmqOperators.patches,
     },
     opts,
   );
   return { ...controllers, internalTls, mariadb, rabbitmq };
 }
+
+const watched = ({ extraNamespaces = [] }: Settings["mariadbOperator"]): string[] => [
+  ...new Set(["openstack", ...extraNamespaces]),
+];
 
 function createInternalCa(
   { internalTls, clusterDomain }: Settings,

@@ -51,6 +51,7 @@ export function installCache(
     memory,
     patches,
     proxyImage: haproxy,
+    restricted: true,
     tls: internalTls && { proxyImage: haproxy, certificate: certificate!.secret, trust: internalTls.trust },
   };
   return new Cache("cache", args, after(foundation, certificate?.ready));

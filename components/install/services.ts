@@ -79,6 +79,7 @@ function commonArgs<Name extends ServiceName>(
     release: releaseOf(settings, name),
     image: imageOf(settings, name),
     proxyImage: images(settings.imageRegistry).haproxy,
+    audit: settings.audit,
     replicas,
     workers: footprint.workers,
     requests: footprint.requests,

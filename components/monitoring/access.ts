@@ -1,6 +1,6 @@
 import type { KubeObject } from "../chart";
 import { metricsPort } from "../infrastructure/rabbitmq";
-import { ovnPorts } from "../openstack/ovn/ovn-values";
+import { ovnPorts } from "../openstack/ovn/access";
 import { exporterPorts } from "./exporters";
 import type { MonitoringArgs } from "./monitoring";
 import { metadataOf, podsOf } from "./objects";

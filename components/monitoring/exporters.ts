@@ -1,6 +1,6 @@
 import { stringify } from "yaml";
 import type { DatabaseAccount } from "../infrastructure";
-import { identityVolume, ovnIdentity, ovnPorts } from "../openstack/ovn/ovn-values";
+import { identityVolume, ovnIdentity, ovnPorts } from "../openstack/ovn/access";
 import { programs, programText, pythonCommand } from "../service/program";
 import { type ServiceValues, values, type WorkloadValues } from "../service/values";
 import type { MonitoringArgs } from "./monitoring";

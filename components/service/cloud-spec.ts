@@ -13,6 +13,7 @@ export interface CloudSettings extends Record<Component, ServiceSettings> {
   imageRegistry: string;
   storageClass: string;
   retainData: boolean;
+  nodeCertificates: boolean;
   services: readonly string[];
   nodes: Record<"compute" | "network", { labels?: Record<string, string> }>;
 }

@@ -38,6 +38,8 @@ export interface ServiceDescription<Options = Configuration> {
   programFiles?: Record<string, OwnGroups>;
   /** Groups with whose options it logs in to other services, as its own user: `placement` in nova.conf. */
   clients?: string[];
+  /** False if its user only validates tokens, sends service tokens or uses trusts: the role `service` allows all that. */
+  needsAdmin?: false;
   /** Whether it asks Keystone how much each project may have (oslo.limit), see limits.ts. Default: false. */
   limits?: boolean;
   /** Group with whose options it logs in for users who trust it: as its own user, with their project. */
@@ -181,6 +183,8 @@ export interface Pod extends Pick<
   image?: string;
   /** Whether it gets the service's accounts at all. Default: true. */
   accounts?: false;
+  /** False for a pod that gets neither the service user's password nor access to the tokens in memcached. */
+  usesKeystone?: false;
   /** Databases whose URLs it gets. Default: all. */
   databases?: string[];
   /** After those of the accounts. */

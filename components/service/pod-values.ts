@@ -1,4 +1,5 @@
 import { policyFile } from "../../releases/catalogue/policies";
+import { audited } from "./audit";
 import { awaitConnections } from "./await-connections";
 import { type Configuration, environmentName } from "./configuration";
 import { mainWorkload, type Pod, type ServiceDescription, type Workload } from "./description";
@@ -34,6 +35,7 @@ export function podValues(
   const special = { ...overlays, ...programFiles };
   const all = Object.keys({ ...config, ...texts }).filter((file) => !(file in special));
   const { files = all, databases, accounts = true, enforces = [] } = part;
+  const keystone = part.usesKeystone === false ? undefined : around.keystone;
   const changed = Object.keys(around.policies ?? {});
   const hasPolicies =
     enforces === "all" ? changed.length > 0 : enforces.some((rule) => changed.includes(rule));
@@ -45,7 +47,7 @@ export function podValues(
     command,
     ...{ init, rules, clusterRules, dependsOn, image, host, privileges },
     env: [
-      ...(accounts ? sharedEnvironment(description, around, databases) : []),
+      ...(accounts ? sharedEnvironment(description, { ...around, keystone }, databases) : []),
       ...(hasPolicies ? [policyVariable] : []),
       ...hostCacheEnvironment({ host }, configurations, around.cache),
       ...env,
@@ -92,7 +94,10 @@ export function workloadValues(
   around: Surroundings,
   config: Configuration,
 ): WorkloadValues {
-  const workload = description.workloads[name]!;
+  const isApi = description.catalog.some((entry) => entry.workload === name);
+  const described = description.workloads[name]!;
+  const workload =
+    isApi && around.audit && around.keystone ? audited(described, description.name) : described;
   const exposure = name === mainWorkload(description) ? around : around.exposed?.[name];
   const queue = workload.consumer && connectedTo(around.queue!.host, around.queue!.port);
   const checks = workload.checks ?? queue;
@@ -119,7 +124,7 @@ export function workloadValues(
     config[Object.keys(description.config)[0]!] ?? {},
   );
   const env = [...(workload.env ?? []), ...portVariable(workload, proxy), ...limits, ...readers];
-  const enforces = description.catalog.some((entry) => entry.workload === name) ? "all" : undefined;
+  const enforces = isApi ? "all" : undefined;
   const pod = podValues({ enforces, ...workload, command, env }, description, around, config, further);
   const { database } = around;
   const awaited = workload.awaitsDatabase && database ? [`${database.host}:${database.port}`] : [];

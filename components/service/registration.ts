@@ -28,7 +28,7 @@ export const userOptions = {
 
 /** What scripts/register.py makes sure of in Keystone. */
 export function registrationFile(description: ServiceDescription, around: Surroundings): string {
-  const { name, catalog, identity = {}, limits } = description;
+  const { name, catalog, identity = {}, limits, needsAdmin = true } = description;
   const registration = {
     region: around.region,
     domain: serviceDomain,
@@ -41,7 +41,9 @@ export function registrationFile(description: ServiceDescription, around: Surrou
             {
               name,
               password: variable(name),
-              roles: ["admin", "service"],
+              ...(needsAdmin
+                ? { roles: ["admin", "service"] }
+                : { roles: ["service"], revoked_roles: ["admin"] }),
               project: serviceProject,
               // Without a role on the system it would see the limits of its own project alone.
               ...(limits ? { system_roles: ["reader"] } : {}),

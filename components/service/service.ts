@@ -8,6 +8,7 @@ import { ownChart } from "../infrastructure/charts";
 import { createCredentials, type Credentials } from "../infrastructure/credentials";
 import type { GatewayReference } from "../infrastructure/gateway";
 import { labelsOf } from "../infrastructure/labels";
+import { cachePolicies } from "./cache-access";
 import { checkGiven, objectsCheck } from "./check";
 import type { Configuration } from "./configuration";
 import { hasUser, mainWorkload, type ServiceDescription } from "./description";
@@ -51,6 +52,8 @@ export interface OpenStackServiceArgs<Options = Configuration> {
   cache: Cache;
   /** Vouches for the services to each other, which speak TLS then. Default: they do not. Needs `proxyImage`. */
   internalTls?: InternalAuthority;
+  /** Whether its APIs log CADF audit events. Default: false. */
+  audit?: boolean;
   /** Saves the databases before they change. Default: nobody does. */
   backups?: ServiceBackups;
   /** The identity service; only Keystone itself has none. */
@@ -176,7 +179,11 @@ export class OpenStackService extends pulumi.ComponentResource {
         values: withProgramFolders(values),
         patches: args.patches,
         transformers: { resources: hostDatabasePolicies(values, args.database) },
-        postRender: (objects) => decoupleJobs(objects, description),
+        // After the patches: one that opens all of a service's NetworkPolicies must not open memcached.
+        postRender: (objects) => [
+          ...decoupleJobs(objects, description),
+          ...cachePolicies(description, values, args.cache, !!args.patches?.length),
+        ],
         check: (objects) => {
           this.rendered = objects;
           checkObjects(objects);
@@ -290,6 +297,7 @@ function surroundings(
     ...{ namespace, release, image, region, publicUrl, nodePort, gateway, exposed },
     ...{ replicas, resources, requests, autoscaleAt },
     proxyImage: args.proxyImage,
+    audit: args.audit,
     volumes: { storageClass: args.storageClass, retain: args.retain },
     workers: args.workers ?? 1,
     config: args.config ?? {},

@@ -35,6 +35,7 @@ export interface Surroundings {
   unchecked?: Configuration;
   /** Who may do what, over the service's own rules. */
   policies?: Policies;
+  audit?: boolean;
   /** Name of the last restore of its databases. */
   restore?: string;
   /** Nothing for a service without databases. */

@@ -47,5 +47,6 @@ export const standardSet = [
   "test/services/catalog.test.ts",
   "test/services/related.test.ts",
   "test/e2e/1-instance.test.ts",
+  "test/e2e/1-least-privilege.test.ts",
   "test/e2e/5-restore-service.test.ts",
 ];

@@ -5,13 +5,18 @@ import { attempt, run } from "../../lib/run";
 import { servicesOverlay } from "../../local/services-overlay";
 import { up } from "../../local/up";
 import { serviceNames } from "../../settings/schema";
+import { assertAudited } from "../support/audit";
 
 /* A new `aio` with all services, on the release that the README recommends. */
 
 const release = "2026.1";
 
 before(async () => {
-  const overlay = servicesOverlay(serviceNames, release);
+  const overlay = servicesOverlay(serviceNames, {
+    "genestack:release": release,
+    "genestack:nodeCertificates": true,
+    "genestack:audit": true,
+  });
   Object.assign(process.env, await up({ stack: "aio", cluster: "local", overlay }));
   // With it, the files below would report in the runner's binary format.
   delete process.env.NODE_TEST_CONTEXT;
@@ -27,13 +32,22 @@ test(`All services run ${release}`, async () => {
   );
 });
 
-for (const file of ["services/all", "services/catalog", "services/related", "e2e/1-instance"])
+for (const file of [
+  "services/all",
+  "services/catalog",
+  "services/related",
+  "e2e/1-instance",
+  "e2e/1-least-privilege",
+])
   test(`${file} passes on ${release}`, async (context) => {
     const args = ["--import=tsx", "--test", "--test-reporter=spec", `test/${file}.test.ts`];
     const { code, stdout, stderr } = await attempt("node", args, { cwd: project, timeout: 1800 });
     assert.equal(code, 0, stdout + stderr);
     context.diagnostic(/pass [1-9]\d*/.exec(stdout)![0]);
   });
+
+test("Every API has logged CADF events", () =>
+  assertAudited(serviceNames.filter((name) => !["horizon", "skyline", "ceilometer"].includes(name))));
 
 test(`Tempest's smoke tests pass on ${release}`, async (context) => {
   const { code, stdout, stderr } = await attempt("make", ["tempest", "TESTS=smoke"], {

@@ -52,6 +52,11 @@ const clouds: [title: string, stack: string, overlay: Overlay][] = [
   ["base", "base", { ...everything, "genestack:queue": { patches }, "genestack:cache": { patches } }],
   ["aio with host-network pods", "aio", hostNetwork],
   ["base with host-network pods and internalTls", "base", { ...hostNetwork, "genestack:internalTls": true }],
+  [
+    "base on 2026.1 with node certificates",
+    "base",
+    { ...hostNetwork, "genestack:release": "2026.1", "genestack:nodeCertificates": true },
+  ],
 ];
 
 const words = (text: string) => text.split(" ");

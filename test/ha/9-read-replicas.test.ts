@@ -19,7 +19,10 @@ let instance: string;
 
 before(async () => {
   const services = ["keystone", "glance", "placement", "neutron", "nova", "cinder", "heat"];
-  const overlay = servicesOverlay(services, "2026.1");
+  const overlay = servicesOverlay(services, {
+    "genestack:release": "2026.1",
+    "genestack:nodeCertificates": true,
+  });
   Object.assign(process.env, await up({ stack: "base", cluster: "local", overlay }));
   password = (await secret("database-root")).password!;
   await connector("database-primary");

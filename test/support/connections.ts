@@ -35,6 +35,9 @@ export function addressesOf(pod: RunsPods, objects: KubeObject[]): string[] {
   ]);
   const unused = [
     ...(variables.some(({ name }) => name === "OS_CACHE__MEMCACHE_SERVERS") ? ["memcache_servers = "] : []),
+    ...(variables.some(({ name, value }) => name === "OS_CACHE__ENABLED" && value === "false")
+      ? ["memcache"]
+      : []),
     // Only APIs load keystonemiddleware.
     ...(containers.some(({ ports }) => ports) ? [] : ["memcached_servers = "]),
   ];

@@ -12,7 +12,7 @@ spec:
   ingress:
     - from:
         - podSelector:
-            {{- if .Values.tls.certificate }}
+            {{- if or .Values.tls.certificate .Values.restricted }}
             matchLabels: {{- include "memcached.proxySelector" . | nindent 14 }}
             {{- else }} {}
             {{- end }}

@@ -88,7 +88,12 @@ spec:
   policyTypes: [Ingress, Egress]
   ingress:
     - from:
-        - podSelector: {}
+        - podSelector:
+            {{- /* An empty list would admit every source, and patches append to this one. */}}
+            {{- if .Values.restricted }}
+            matchLabels: {{- include "memcached.proxySelector" . | nindent 14 }}
+            {{- else }} {}
+            {{- end }}
   egress:
     - to:
         - podSelector:

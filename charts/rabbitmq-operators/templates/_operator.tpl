@@ -125,6 +125,10 @@ spec:
             {{- with .env }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
+            {{- with .root.Values.watchNamespaces }}
+            - name: OPERATOR_SCOPE_NAMESPACE
+              value: {{ join "," . | quote }}
+            {{- end }}
           ports:
             - name: health
               containerPort: 8081

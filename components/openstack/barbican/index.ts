@@ -33,6 +33,7 @@ export function barbican({ publicUrl }: Pick<BarbicanArgs, "publicUrl">) {
   return {
     name: "barbican",
     catalog: [{ type: endpoints.api.type, name: "barbican", workload: "api" }],
+    needsAdmin: false,
     databases: { barbican: "database" },
     workloads: {
       api: wsgi(`config:${environment}/etc/barbican/barbican-api-paste.ini`, {

@@ -79,6 +79,7 @@ export function designate(args: DesignateSurroundings) {
   return {
     name: "designate",
     catalog: [{ type: endpoints.api.type, name: "designate", workload: "api" }],
+    needsAdmin: false,
     databases: { designate: "database" },
     messaging: true,
     workloads: {

@@ -23,6 +23,7 @@ export class Freezer<const Given = object> extends OpenStackService {
 export const freezer = {
   name: "freezer",
   catalog: [{ type: endpoints.api.type, name: "freezer", workload: "api" }],
+  needsAdmin: false,
   databases: { freezer: "database" },
   workloads: {
     api: wsgi("freezer_wsgi:initialize_app", {

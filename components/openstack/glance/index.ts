@@ -105,6 +105,7 @@ export function glance({
   return {
     name: "glance",
     catalog: [{ type: endpoints.api.type, name: "glance", workload: "api" }],
+    needsAdmin: false,
     databases: { glance: "database" },
     messaging: true,
     clients: [keyManagerClient],

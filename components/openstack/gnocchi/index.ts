@@ -61,6 +61,7 @@ export function gnocchi(args: GnocchiSurroundings) {
   return {
     name: "gnocchi",
     catalog: [{ type: endpoints.api.type, name: "gnocchi", workload: "api" }],
+    needsAdmin: false,
     databases: { gnocchi: { group: "indexer", option: "url", dialect: "mysql+pymysql", pool: "database" } },
     without: ["oslo.log"],
     workloads: {

@@ -101,6 +101,7 @@ export function heat({
       { type: endpoints.api.type, name: "heat", workload: "api", path: "/v1/%(project_id)s" },
       { type: endpoints.cfn.type, name: "heat-cfn", workload: "cfn", path: "/v1" },
     ],
+    needsAdmin: false,
     databases: { heat: "database" },
     messaging: true,
     clients,

@@ -160,8 +160,9 @@ export function keystone({
   identityProviders,
   internalTls,
   release,
+  audit,
   ...further
-}: Given) {
+}: Given & { audit?: boolean }) {
   const keys = fernetKeys(config);
   const api = apiWorkload(release);
   const internalUrl = originOf("keystone-api", apiPort, { namespace, internalTls });
@@ -262,7 +263,10 @@ export function keystone({
             "dogpile.core.dogpile=INFO",
             "keystone.common.fernet_utils=ERROR",
           ],
+          // The default also omits successful logins.
+          ...(audit ? { notification_opt_out: ["identity.authenticate.pending"] } : {}),
         },
+        ...(audit ? { oslo_messaging_notifications: { driver: ["log"] } } : {}),
         // Lists of federation's service providers are read after their session has ended, and keep its connection until
         // Python collects them.
         database: { max_overflow: 4 },

@@ -4,7 +4,7 @@ import { environment } from "../../service/program";
 import { originOf } from "../../service/service-url";
 import type { Network } from "../ovn/network";
 import { ovnLogin } from "../ovn/ovn-client";
-import { openvswitchFolder } from "../ovn/ovn-values";
+import { openvswitchFolder } from "../ovn/access";
 import { endpoints } from "./definition";
 import type { NeutronSurroundings } from "./index";
 

@@ -28,7 +28,7 @@ export const neutron = {
   endpoints,
   settings: neutronSettings,
   upstream,
-  backup: { disposable: ["ovn-tls"] },
+  backup: { disposable: ["ovn-tls", "ovn-node-ca"] },
   agentRoles: { neutron: ["network", "compute"], ovn: ["network", "compute"] },
   images: ({ settings }) => {
     const { ovn, openvswitch } = images(settings.imageRegistry);

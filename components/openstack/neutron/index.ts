@@ -61,6 +61,7 @@ function installOvn(context: InstallContext<NeutronSpec>): Ovn {
     priorityClassName: infrastructure.priorityClassName,
     images: { ovn, openvswitch, openstack: imageOf(settings, "neutron") },
     servers,
+    nodeCertificates: settings.nodeCertificates,
     storage: {
       size: storage?.size ?? footprint.ovn.storage,
       storageClass: settings.storageClass || undefined,
@@ -75,7 +76,7 @@ const metadata = { name: "neutron-metadata", key: "password" };
 /** What the description depends on. */
 export type NeutronSurroundings = Network &
   Pick<NeutronArgs, "namespace" | "release" | "region" | "workers" | "named"> & {
-    ovn: Pick<Ovn, "northbound" | "southbound">;
+    ovn: Pick<Ovn, "northbound" | "southbound" | "nodeCertificates">;
     database: { host: string; port: number };
     internalTls?: object;
     backups?: Pick<Backups, "restoreOf">;

@@ -1,10 +1,12 @@
 import { environmentName } from "../../service/configuration";
 import { type Pod, type Workload, wsgi } from "../../service/description";
+import { nodeIdentity, withNodeCertificate } from "../../service/node-ca";
 import { connectedTo } from "../../service/pod-values";
 import { environment, pythonCommand } from "../../service/program";
 import { agentNodes } from "../ovn/agent-nodes";
 import { ovnClient, withOvnAddresses } from "../ovn/ovn-client";
-import { identityVolume, openvswitchFolder, ovnIdentity, ovnPorts } from "../ovn/ovn-values";
+import { identityVolume, openvswitchFolder, ovnIdentity, ovnPorts } from "../ovn/access";
+import { atRbacPort, rbacPort } from "../ovn/rbac";
 import { requestsPerWorker } from "./config";
 import { endpoints } from "./definition";
 import type { NeutronSurroundings } from "./index";
@@ -88,25 +90,34 @@ export const ovnRepair = (args: NeutronSurroundings): Pod & { schedule: string }
 const hostOf = (servers: string) => servers.split(":")[1]!;
 
 /**
- * Asks Nova for the metadata of the node's instances, for which it has a network namespace per network. It has no account
- * of Neutron's: whoever takes over a compute node gets no more than the node's own.
+ * Asks Nova for the metadata of the node's instances, for which it has a network namespace per network. It has none of
+ * Neutron's credentials.
  */
 export function metadataAgent(
   args: NeutronSurroundings,
   { name, key }: { name: string; key: string },
 ): Workload {
   const file = "neutron_ovn_metadata_agent.ini";
-  return {
+  const { nodeCertificates, southbound } = args.ovn;
+  const shared = ovnIdentity.file;
+  const ovsdb = nodeCertificates
+    ? {
+        connection: atRbacPort(southbound),
+        private_key: nodeIdentity.key,
+        certificate: nodeIdentity.certificate,
+        ca_cert: nodeIdentity.ca,
+      }
+    : { connection: southbound, private_key: shared, certificate: shared, ca_cert: shared };
+  const agent: Workload = {
     kind: "DaemonSet",
     command: () =>
       withOvnAddresses(`${environment}/bin/neutron-ovn-metadata-agent`, `--config-file=/etc/neutron/${file}`),
     files: [file],
     accounts: false,
     env: [
-      ...ovnClient(args.ovn).env.filter((variable) => variable.name.includes("_SB_")),
-      ...["private_key", "certificate", "ca_cert"].map((option) => ({
+      ...Object.entries(ovsdb).map(([option, value]) => ({
         name: environmentName("ovn", `ovn_sb_${option}`),
-        value: ovnIdentity.file,
+        value,
       })),
       { name: environmentName("DEFAULT", "metadata_proxy_shared_secret"), secret: name, key },
       // As it is root already: a prefix of commands that does nothing, for without one it would be sudo.
@@ -116,11 +127,12 @@ export function metadataAgent(
     host: { network: true },
     // Namespaces outlive the pod that made them: Kubernetes lets only privileged containers share mounts with the node.
     privileges: { user: 0, privileged: true },
-    checks: connectedTo(hostOf(args.ovn.southbound), ovnPorts.sb.clients),
+    checks: connectedTo(hostOf(southbound), nodeCertificates ? rbacPort : ovnPorts.sb.clients),
     volumes: {
-      ovn: identityVolume,
+      ...(nodeCertificates ? {} : { ovn: identityVolume }),
       openvswitch: { path: openvswitchFolder, host: openvswitchFolder },
       namespaces: { path: "/run/netns", host: "/run/netns", propagation: "Bidirectional" },
     },
   };
+  return nodeCertificates ? withNodeCertificate(agent, { service: "ovn", namespace: args.namespace }) : agent;
 }

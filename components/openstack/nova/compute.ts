@@ -50,6 +50,8 @@ export interface LibvirtCompute extends z.output<typeof libvirtDriver> {
   clusterDomain?: string;
   /** CIDR in which each node has its address for live migration. Default: its Kubernetes address is used. */
   migrationNetwork?: string;
+  /** Whether each node has its own certificate for migrations. Default: all share one. */
+  nodeCertificates?: boolean;
 }
 
 /** Compute nodes with settings of their own. */

@@ -23,7 +23,7 @@ export const nova = {
   endpoints,
   settings: novaSettings,
   upstream,
-  backup: { disposable: ["nova-limits", "nova-node-certificates"] },
+  backup: { disposable: ["nova-limits", "nova-node-certificates", "nova-node-ca"] },
   agentRoles: { nova: ["compute"] },
   wrongOptions: wrongGroupOptions,
   check: checkVolumes,

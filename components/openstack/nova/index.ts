@@ -23,9 +23,11 @@ import { type Compute, type ComputeGroup, computeOptions, computeWorkloads, grou
 import { endpoints } from "./definition";
 import { consolePorts } from "./libvirt";
 import { certificates, certificatesJob, serversMove } from "./migration";
+import { nodeCertificates } from "./node-certificates";
 import { fileLayout, schedulerFile } from "./program-files";
 import { reservationFilters } from "./reservations";
 import { computeOf, libvirtImageOf, type NovaSpec } from "./settings";
+import { vencryptClient } from "./vencrypt";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface NovaArgs<Given = {}> extends OpenStackServiceArgs<Checked<"nova", Given>> {
@@ -63,6 +65,7 @@ export class Nova<const Given = {}> extends OpenStackService {
       iscsi: Object.values(backends).some(({ type }) => type === "lvm" || type === "driver"),
       clusterDomain,
       migrationNetwork: nova.migrationNetwork,
+      nodeCertificates: spec.settings.nodeCertificates,
     };
     return new Nova(
       "nova",
@@ -128,6 +131,7 @@ export type NovaSurroundings = Pick<
     neutron: Pick<NovaArgs["neutron"], "metadataSecret">;
     internalTls?: object;
     release?: string;
+    image?: string;
   };
 
 /** 2026.1 has removed the factory functions. */
@@ -155,6 +159,13 @@ export function nova(args: NovaSurroundings) {
   const { programFiles, computeFiles, apiFiles } = fileLayout((args.patches ?? []).length > 0);
   const ofApis = ["nova.conf", ...apiFiles];
   const machines = args.bareMetal ? bareMetal(region, keystone.internalUrl, computeFiles) : undefined;
+  const agents = computeWorkloads(compute, computeGroups, computeFiles);
+  const isLibvirt = compute.driver === "libvirt";
+  const certified =
+    isLibvirt && compute.nodeCertificates && serversMove(compute)
+      ? nodeCertificates(agents, compute, args)
+      : undefined;
+  const vencrypt = isLibvirt ? vencryptClient(args.config?.["nova.conf"]?.vnc) : {};
   // New programs understand old messages, not the other way round: the conductor is first, and the API last.
   const afterConductor = { dependsOn: ["StatefulSet/conductor"] };
   return {
@@ -196,8 +207,9 @@ export function nova(args: NovaSurroundings) {
         files: ["nova.conf", schedulerFile],
         ...afterConductor,
       }),
-      ...(console === "novnc" ? { novncproxy: novncproxy() } : {}),
-      ...computeWorkloads(compute, computeGroups, computeFiles),
+      ...(console === "novnc" ? { novncproxy: novncproxy(vencrypt) } : {}),
+      ...agents,
+      ...certified?.workloads,
       ...machines?.workloads,
     },
     checksUpgrades: true,
@@ -207,10 +219,13 @@ export function nova(args: NovaSurroundings) {
       // cell0 and the cell of [database].
       "db-sync": manage("db", "sync"),
     },
-    scriptTargets: { "certificates.py": [], "flavors.py": ["database", "keystone", "own"] },
+    scriptTargets: { "certificates.py": [], "node_ca.py": [], "flavors.py": ["database", "keystone", "own"] },
     jobOptions: { "discover-hosts": ["DEFAULT.compute_driver"] },
-    ...(compute.driver === "libvirt" && serversMove(compute)
-      ? { secrets: { [certificates]: "filled" }, jobs: { [certificates]: certificatesJob(compute) } }
+    ...(isLibvirt
+      ? {
+          secrets: { [certificates]: "filled", ...certified?.secrets },
+          jobs: { [certificates]: certificatesJob(compute), ...certified?.jobs },
+        }
       : {}),
     afterwards: {
       "online-migrations": { command: manage("db", "online_data_migrations") },
@@ -255,7 +270,7 @@ export function nova(args: NovaSurroundings) {
           enabled: console === "novnc",
           novncproxy_base_url: `${consoleUrl}/${novnc.page}`,
           novncproxy_port: novnc.port,
-          // The node's address in the cluster, not all that it has: a console asks for no password.
+          // The node's address in the cluster, not all that it has.
           server_listen: "$my_ip",
           server_proxyclient_address: "$my_ip",
         },
@@ -273,7 +288,7 @@ export function nova(args: NovaSurroundings) {
 }
 
 /** A process for each screen that is looked at, which reads the cell's database to see whether it may. */
-function novncproxy(): Workload {
+function novncproxy({ env = [], volumes }: Pick<Workload, "env" | "volumes">): Workload {
   return {
     command: (_, port = novnc.port) => [
       `${environment}/bin/nova-novncproxy`,
@@ -282,6 +297,9 @@ function novncproxy(): Workload {
     port: novnc.port,
     health: `/${novnc.page}`,
     databases: ["nova"],
+    usesKeystone: false,
+    env: [...env, { name: environmentName("cache", "enabled"), value: "false" }],
+    volumes,
     stateless: true,
     dependsOn: ["StatefulSet/conductor"],
   };

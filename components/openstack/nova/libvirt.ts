@@ -2,6 +2,7 @@ import type { Workload } from "../../service/description";
 import { programs } from "../../service/program";
 import type { LibvirtCompute } from "./compute";
 import { certificatesVolume, migrationNetworkEnv, serversMove } from "./migration";
+import { consoleVolume } from "./vencrypt";
 
 /** Ports of consoles on a node, below those of the Kubernetes API: remote_display_port_min, _max in scripts/libvirt.sh. */
 export const consolePorts: [number, number] = [5900, 6399];
@@ -67,6 +68,7 @@ export function libvirt(args: LibvirtCompute): Workload {
       // Keys of encrypted volumes, without which a node that was off could not start their servers.
       secrets: { path: "/etc/libvirt/secrets", host: `${persistent}/secrets` },
       groups: { path: "/sys/fs/cgroup", host: "/sys/fs/cgroup" },
+      ...consoleVolume,
       ...(serversMove(args)
         ? { certificates: certificatesVolume, programs: programs("node-address.sh") }
         : {}),

@@ -31,7 +31,7 @@ export const migrationNetworkEnv = (compute: LibvirtCompute): EnvValues[] =>
 
 /** Who has that of libvirt is root on all nodes. That of QEMU is for the processes of servers. */
 export const certificatesJob = (compute: LibvirtCompute): Pod => ({
-  command: pythonCommand("certificates.py", secret, "libvirt", "qemu"),
+  command: pythonCommand("certificates.py", secret, "libvirt", "qemu", "vnc"),
   rules: keysRules(secret),
   accounts: false,
   env: clusterDomainEnv(compute),

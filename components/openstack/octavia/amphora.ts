@@ -7,7 +7,7 @@ import { environment, pythonCommand } from "../../service/program";
 import { greenPool } from "../../service/shared-config";
 import { valkey } from "../../service/valkey";
 import type { EnvValues } from "../../service/values";
-import { openvswitchFolder } from "../ovn/ovn-values";
+import { openvswitchFolder } from "../ovn/access";
 import type { Amphora } from "./amphora-settings";
 import type { OctaviaSurroundings } from "./index";
 import { amphoraSecret } from "./settings";

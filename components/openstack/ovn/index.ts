@@ -4,10 +4,13 @@ import type { Storage } from "../../infrastructure";
 import { ownChart } from "../../infrastructure/charts";
 import { labelsOf } from "../../infrastructure/labels";
 import { filledSecret } from "../../service/filled-secret";
+import { nodeCaVolume } from "../../service/node-ca";
 import { withProgramFolders } from "../../service/program-folders";
 import type { Network } from "./network";
-import { ovnIdentity, ovnPorts, ovnValues } from "./ovn-values";
+import { ovnIdentity, ovnPorts } from "./access";
+import { ovnValues } from "./ovn-values";
 import { keepVolumeTemplates, sizeVolumes } from "./ovn-volumes";
+import { rbacPatches } from "./rbac";
 
 export interface OvnArgs extends Network {
   namespace: string;
@@ -25,6 +28,8 @@ export interface OvnArgs extends Network {
   storage: Storage;
   /** Keep the databases, and the key to them, when the stack is destroyed. Default: true. */
   retain?: boolean;
+  /** Whether each node has its own certificate, and may change only its own rows. Default: all share one key. */
+  nodeCertificates?: boolean;
   /** PriorityClass of the pods. Default: the cluster's. */
   priorityClassName?: string;
   /** What a container asks for. Default: 100m, 128Mi. */
@@ -42,6 +47,7 @@ export class Ovn extends pulumi.ComponentResource {
   readonly northbound: string;
   /** The servers of what is. */
   readonly southbound: string;
+  readonly nodeCertificates?: boolean;
   /** What must be ready before networks can be made. */
   readonly ready: pulumi.Output<pulumi.Resource[]>;
 
@@ -50,9 +56,12 @@ export class Ovn extends pulumi.ComponentResource {
     this.northbound = servers("nb", args);
     this.southbound = servers("sb", args);
     const { namespace, retain = true } = args;
-    const identity = filledSecret(
-      { name: ovnIdentity.secret, namespace, labels: labelsOf("ovn", "ovn", "identity") },
-      { retain, parent: this },
+    this.nodeCertificates = args.nodeCertificates;
+    const secrets = [ovnIdentity, ...(args.nodeCertificates ? [nodeCaVolume("ovn")] : [])].map(({ secret }) =>
+      filledSecret(
+        { name: secret, namespace, labels: labelsOf("ovn", "ovn", "identity") },
+        { retain, parent: this },
+      ),
     );
     this.ready = new HelmChart(
       `${name}-chart`,
@@ -61,9 +70,9 @@ export class Ovn extends pulumi.ComponentResource {
         releaseName: "ovn",
         namespace,
         values: withProgramFolders(ovnValues({ ...args, ...this })),
-        patches: args.patches,
+        patches: [...(args.patches ?? []), ...(args.nodeCertificates ? rbacPatches : [])],
       },
-      { parent: this, dependsOn: [identity], transformations: [keepVolumeTemplates] },
+      { parent: this, dependsOn: secrets, transformations: [keepVolumeTemplates] },
     ).ready;
     sizeVolumes(args, { parent: this, dependsOn: this.ready });
     this.registerOutputs({ northbound: this.northbound, southbound: this.southbound });

@@ -1,6 +1,6 @@
 import { environmentName } from "../../service/configuration";
 import type { Ovn } from "./index";
-import { identityVolume, ovnIdentity } from "./ovn-values";
+import { identityVolume, ovnIdentity } from "./access";
 
 /* What services of OpenStack need that write into OVN's databases: Neutron, and Octavia. */
 

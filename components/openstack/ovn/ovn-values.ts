@@ -1,4 +1,5 @@
 import { awaitConnections, ovnTarget } from "../../service/await-connections";
+import { nodeCaJob } from "../../service/node-ca";
 import { programs, programText, pythonCommand } from "../../service/program";
 import {
   type PodValues,
@@ -7,22 +8,10 @@ import {
   type VolumeValues,
   type WorkloadValues,
 } from "../../service/values";
+import { identityVolume, openvswitchFolder, ovnIdentity, ovnPorts } from "./access";
 import { agentNodes } from "./agent-nodes";
 import type { Ovn, OvnArgs } from "./index";
-
-/** Of each database: for clients, and for the servers among themselves. */
-export const ovnPorts = { nb: { clients: 6641, peers: 6643 }, sb: { clients: 6642, peers: 6644 } };
-
-/** Where a node's Open vSwitch takes commands; instances are plugged in there as well. */
-export const openvswitchFolder = "/run/openvswitch";
-
-/**
- * Who has this Secret belongs to OVN: it writes and reads the databases, and everyone else is turned away. Policies alone
- * would not do, for they cannot tell Neutron's agents, which have the network of their nodes, from anyone else.
- */
-export const ovnIdentity = { secret: "ovn-tls", folder: "/etc/ovn-tls", file: "/etc/ovn-tls/identity.pem" };
-
-export const identityVolume: VolumeValues = { path: ovnIdentity.folder, secret: ovnIdentity.secret };
+import { rbacPort, withRbac } from "./rbac";
 
 const schemas = {
   nb: ["OVN_Northbound", "ovn-nb.ovsschema"],
@@ -33,14 +22,19 @@ type Args = OvnArgs & Pick<Ovn, "northbound" | "southbound">;
 
 /** The values of charts/openstack-service for OVN. */
 export function ovnValues(args: Args): ServiceValues {
-  const { images, namespace, requests, priorityClassName } = args;
-  const workloads = {
+  const { images, namespace, requests, priorityClassName, nodeCertificates } = args;
+  const withSharedKey = {
     nb: database("nb", args),
     sb: database("sb", args),
     northd: northd(args),
     ...host(args),
   };
+  const workloads = nodeCertificates ? withRbac(withSharedKey, namespace, images.openstack) : withSharedKey;
+  const ports = Object.values(ovnPorts).flatMap(({ clients, peers }) => [clients, peers]);
   const jobs = {
+    ...(nodeCertificates && {
+      "create-node-ca": nodeCaJob({ service: "ovn", namespace, image: images.openstack }),
+    }),
     identity: { ...identity, image: images.openstack },
     schema: awaitConnections(schema(args), [args.northbound, args.southbound].map(ovnTarget)),
   };
@@ -57,10 +51,7 @@ export function ovnValues(args: Args): ServiceValues {
     },
     workloads,
     jobs,
-    egress: Object.values(ovnPorts).flatMap(({ clients, peers }) => [
-      { port: clients, namespace },
-      { port: peers, namespace },
-    ]),
+    egress: [...ports, ...(nodeCertificates ? [rbacPort] : [])].map((port) => ({ port, namespace })),
   });
 }
 

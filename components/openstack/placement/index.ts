@@ -23,6 +23,7 @@ export class Placement<const Given = {}> extends OpenStackService {
 export const placement = {
   name: "placement",
   catalog: [{ type: endpoints.api.type, name: "placement", workload: "api" }],
+  needsAdmin: false,
   databases: { placement: "placement_database" },
   workloads: { api: wsgi("placement.wsgi:init_application", { port: endpoints.api.port, health: "/" }) },
   checksUpgrades: true,

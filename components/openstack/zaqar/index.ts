@@ -62,6 +62,7 @@ export function zaqar(args: ZaqarSurroundings) {
   return {
     name: "zaqar",
     catalog: [{ type: endpoints.api.type, name: "zaqar", workload: "api" }],
+    needsAdmin: false,
     databases: { zaqar: null },
     without: ["oslo.middleware"],
     trustee: "trustee",

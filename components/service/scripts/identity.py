@@ -35,7 +35,10 @@ class Identity:
         self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
     def delete(self, kind: str, one: Entity) -> None:
-        self._api.delete(f"/{kind}s/{one['id']}")
+        self.remove(f"/{kind}s/{one['id']}")
+
+    def remove(self, path: str) -> None:
+        self._api.delete(path)
 
     def get(self, path: str) -> Any:
         """What is there, or None."""

@@ -20,16 +20,17 @@ def read(name: str) -> str:
     return pathlib.Path(ACCOUNT, name).read_text()
 
 
-def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-    """Reads what is at a path, or changes it."""
+def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+    """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
     host = os.environ["KUBERNETES_SERVICE_HOST"]
     if ":" in host:
         host = f"[{host}]"
+    content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
     request = urllib.request.Request(
         f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
         data=None if patch is None else json.dumps(patch).encode(),
-        method="GET" if patch is None else "PATCH",
-        headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+        method="GET" if patch is None else method,
+        headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
     )
     context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
     return send(request, context)

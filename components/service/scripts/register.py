@@ -6,6 +6,7 @@ service that runs.
 Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
 """
 
+import contextlib
 import json
 import os
 import sys
@@ -15,6 +16,7 @@ import keystoneauth1.identity
 import keystoneauth1.session
 
 from administrator import connect, log
+from identity import Identity
 
 
 def password_works(user, scope, password):
@@ -46,6 +48,13 @@ def assign(identity, place, user, role):
     identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+    """Removes a direct assignment. One through a group stays."""
+    with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+        identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+        log(f"revoked role {role} from user {user['name']}")
+
+
 def ensure_options(identity, user, options):
     """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
     if not user["enabled"] or not options.items() <= user["options"].items():
@@ -71,6 +80,8 @@ def ensure_user(identity, services, options, wanted):
     user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
     for role in wanted["roles"]:
         assign(identity, place, user, role)
+    for role in wanted.get("revoked_roles", []):
+        revoke(identity, place, user, role)
     for role in wanted.get("system_roles", []):
         assign(identity, "/system", user, role)
     # Before the password is tried, which may have expired, and before it is set, which would make it expire.

@@ -57,6 +57,16 @@ test("the second run changes nothing, a password that works above all", { skip }
   assert.deepEqual((await registered(await registered())).changes, []);
 });
 
+test("admin is revoked from a service user that no longer needs it", { skip }, async () => {
+  const files = { "registration.json": registrationFile(description({ needsAdmin: false }), around()) };
+  const run = (before: Identity) =>
+    runProgram(before, ["register.py", "registration.json"], { NOVA_PASSWORD: "of-nova" }, files);
+  const { identity } = await run(await registered());
+  assert.deepEqual(identity.assignment, [["service", "nova", "service"]]);
+  const again = await run(identity);
+  assert.deepEqual([again.code, again.identity.changes], [0, []]);
+});
+
 test("a password that does not work is set, and nothing else", { skip }, async () => {
   const { changes, user } = await registered(await registered(), { user: "new" });
   assert.deepEqual(changes, ["update user user-1 password"]);

@@ -38,17 +38,18 @@ CONF
   (umask 077 && sed -n 's/^[[:space:]]*key[[:space:]]*=[[:space:]]*//p' "$2" >"/etc/libvirt/secrets/$1.base64")
 }
 
-# Nodes hand servers over to each other. Their libvirtds know each other by one certificate; QEMU, whose servers may be anyone's,
+# Nodes hand servers over to each other. Their libvirtds know each other by a certificate; QEMU, whose servers may be anyone's,
 # has another one, in a folder of the node's: servers outlive the files of the pod that started them.
 trust_nodes() {
+  identity=${LIBVIRT_IDENTITY:-/node-certificates/libvirt}
   [ -z "${MIGRATION_NETWORK:-}" ] ||
     NODE_IP=$(sh "${0%/*}/node-address.sh" "$MIGRATION_NETWORK" genestack:nova.migrationNetwork)
   mkdir -p /etc/pki/CA /etc/pki/libvirt/private /var/lib/libvirt/migration
-  install -m 0444 /node-certificates/libvirt-ca.crt /etc/pki/CA/cacert.pem
+  install -m 0444 "$identity-ca.crt" /etc/pki/CA/cacert.pem
   install -m 0444 /node-certificates/qemu-ca.crt /var/lib/libvirt/migration/ca-cert.pem
   for role in server client; do
-    install -m 0444 /node-certificates/libvirt.crt "/etc/pki/libvirt/${role}cert.pem"
-    install -m 0400 /node-certificates/libvirt.key "/etc/pki/libvirt/private/${role}key.pem"
+    install -m 0444 "$identity.crt" "/etc/pki/libvirt/${role}cert.pem"
+    install -m 0400 "$identity.key" "/etc/pki/libvirt/private/${role}key.pem"
     install -m 0444 /node-certificates/qemu.crt "/var/lib/libvirt/migration/$role-cert.pem"
     install -m 0400 -o libvirt-qemu /node-certificates/qemu.key "/var/lib/libvirt/migration/$role-key.pem"
   done
@@ -62,6 +63,20 @@ CONF
   cat >>/etc/libvirt/libvirtd.conf <<CONF
 listen_addr = "$NODE_IP"
 host_uuid = "$(cat /var/lib/libvirt/host-uuid)"
+CONF
+}
+
+# VeNCrypt: a console accepts only TLS, with the console proxy's certificate. Running instances keep what they started with.
+protect_consoles() {
+  folder=/var/lib/libvirt/console
+  mkdir -p "$folder"
+  install -m 0444 /console-certificates/vnc-ca.crt "$folder/ca-cert.pem"
+  install -m 0444 /console-certificates/vnc.crt "$folder/server-cert.pem"
+  install -m 0400 -o libvirt-qemu /console-certificates/vnc.key "$folder/server-key.pem"
+  cat >>/etc/libvirt/qemu.conf <<CONF
+vnc_tls = 1
+vnc_tls_x509_cert_dir = "$folder"
+vnc_tls_x509_verify = 1
 CONF
 }
 
@@ -106,6 +121,7 @@ auth_unix_ro = "none"
 log_outputs = "3:stderr"
 CONF
   [ ! -d /node-certificates ] || trust_nodes
+  [ ! -d /console-certificates ] || protect_consoles
   for keyring in /ceph-keys/*/keyring; do
     [ ! -f "$keyring" ] || ceph_secret "$(basename "$(dirname "$keyring")")" "$keyring"
   done

@@ -22,7 +22,7 @@ from collections.abc import Callable
 from typing import BinaryIO
 
 FOLDER = "/var/lib/nova/instances"
-IDENTITY = "/node-certificates/libvirt"
+IDENTITY = os.environ.get("LIBVIRT_IDENTITY", "/node-certificates/libvirt")
 # Beside that of libvirtd for TLS.
 PORT = 16515
 BLOCK = 2**20

@@ -93,9 +93,17 @@ fi
 
 [ "${pod##*-}" = 0 ] || follow_first &
 
+# A second listener for nodes with certificates of their own.
+rbac=
+if [ -n "${RBAC_PORT:-}" ]; then
+  sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p' "$identity" /node-ca/ca.crt >/run/ovn/trust.crt
+  tls="--private-key=$identity --certificate=$identity --ca-cert=/run/ovn/trust.crt"
+  rbac=", \"pssl:$RBAC_PORT:0.0.0.0\": {\"inactivity-probe\": 60000, \"role\": \"ovn-controller\"}"
+fi
+
 # Clients and servers on a busy machine may be silent for longer than the five seconds that they have by default.
 cat >/run/ovn/server.json <<END
-{"remotes": {"punix:/run/ovn/db.sock": {}, "pssl:$port:0.0.0.0": {"inactivity-probe": 60000}},
+{"remotes": {"punix:/run/ovn/db.sock": {}, "pssl:$port:0.0.0.0": {"inactivity-probe": 60000}$rbac},
  "databases": {"$file": {}}}
 END
 # shellcheck disable=SC2086

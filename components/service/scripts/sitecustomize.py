@@ -1,0 +1,40 @@
+"""Logs a CADF event before and after each API request that carries a token.
+
+keystonemiddleware's audit filter belongs directly behind its authentication filter. Half of the services have no paste pipeline to add
+it to, so Python loads this module at startup, and it wraps whatever application the authentication filter is given.
+"""
+
+import json
+import logging
+import os
+import sys
+from collections.abc import Callable
+from typing import Any
+
+import wrapt
+
+
+class JsonNotifier:
+    def notify(self, _context: Any, event_type: str, payload: dict[str, Any]) -> None:
+        # pycadf leaves a quarter of the token readable, and a query may hold a signature.
+        payload["initiator"]["credential"]["token"] = "***"
+        payload["requestPath"] = payload["requestPath"].partition("?")[0]
+        logging.getLogger("audit").info("%s", json.dumps({"event_type": event_type, "payload": payload}))
+
+
+def audited(application: Callable[..., Any]) -> Callable[..., Any]:
+    from keystonemiddleware import audit
+
+    # Without a map, events have the path but no resource type.
+    audit_map = f"{sys.prefix}/etc/pycadf/{os.environ['AUDITED_SERVICE']}_api_audit_map.conf"
+    options = {"audit_map_file": audit_map} if os.path.exists(audit_map) else {}
+    middleware = audit.AuditMiddleware(application, use_oslo_messaging="false", **options)
+    middleware._notifier = JsonNotifier()
+    return lambda environ, start: (middleware if "HTTP_X_AUTH_TOKEN" in environ else application)(environ, start)
+
+
+# Not now: eventlet must patch the standard library first.
+@wrapt.when_imported("keystonemiddleware.auth_token")
+def add_filter(module: Any) -> None:
+    initialize = module.AuthProtocol.__init__
+    module.AuthProtocol.__init__ = lambda self, app, conf: initialize(self, audited(app), conf)

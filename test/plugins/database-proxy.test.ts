@@ -1,0 +1,76 @@
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { parse } from "yaml";
+import { ownChart } from "../../components/infrastructure/charts";
+import { eventually } from "../support/cloud";
+import { unpackHaproxy } from "../support/haproxy";
+import { helm } from "../support/plain-chart";
+import { send } from "../support/requests";
+
+test("reads go to the secondary Service, then to the healthy nodes, and last to the writer", async (context) => {
+  const folder = mkdtempSync(join(tmpdir(), "genestack-haproxy-"));
+  context.after(() => rmSync(folder, { recursive: true }));
+  const [loader, ...haproxy] = await unpackHaproxy(folder);
+
+  // One HTTP server stands in for each Service, and answers with its name.
+  const unhealthy = new Set<string>();
+  const env: Record<string, string> = {};
+  let port = 0;
+  const listen = async (name: string, address: string, at: number) => {
+    const server = createServer((_, response) =>
+      response.writeHead(unhealthy.has(name) ? 503 : 200).end(name),
+    );
+    context.after(() => server.close());
+    await once(server.listen(at, address), "listening");
+    return { server, port: (server.address() as AddressInfo).port };
+  };
+  const servers = [];
+  for (const [index, name] of ["secondary", "primary", "a", "b", "c"].entries()) {
+    const address = `127.0.1.${index + 1}`;
+    env[`${name.toUpperCase()}_SERVICE_HOST`] = address;
+    servers.push(await listen(name, address, port));
+    port = servers[0]!.port;
+  }
+
+  const values = {
+    primary: "primary",
+    secondary: "secondary",
+    servers: ["a", "b", "c"],
+    port,
+    check: { port },
+  };
+  const { stdout } = await helm(ownChart("database-proxy"), values, "--show-only=templates/configmap.yaml");
+  const file = join(folder, "haproxy.cfg");
+  const configuration: string = parse(stdout).data["haproxy.cfg"];
+  writeFileSync(
+    file,
+    configuration.replace("bind :", "bind 127.0.2.1:").replace("bind :3307", `bind 127.0.2.2:${port}`),
+  );
+  const proxy = spawn(loader, [...haproxy, "-db", "-q", "-f", file], { env });
+  context.after(() => proxy.kill());
+
+  const routesTo = (expected: string[]) =>
+    eventually(expected.join(), 30, async () => {
+      const answers = await Promise.all(Array.from({ length: 12 }, () => send(`http://127.0.2.2:${port}`)));
+      assert.deepEqual([...new Set(answers.map(({ text }) => text))].sort(), expected);
+      return true;
+    });
+  await routesTo(["secondary"]);
+  unhealthy.add("c");
+  await routesTo(["a", "b"]);
+  unhealthy.add("b");
+  await routesTo(["a"]);
+  unhealthy.add("a");
+  await routesTo(["primary"]);
+  unhealthy.clear();
+  await routesTo(["secondary"]);
+  servers[0]!.server.close();
+  await routesTo(["a", "b", "c"]);
+});

@@ -1,0 +1,26 @@
+import assert from "node:assert/strict";
+import { kubectl, namespace } from "./cloud";
+
+/** Asserts that each service has logged CADF events of a known user, and no token. */
+export async function assertAudited(services: string[]): Promise<void> {
+  const silent = [];
+  for (const service of services) {
+    const selector = `--selector=app.kubernetes.io/name=${service},app.kubernetes.io/component=api`;
+    const log = await kubectl("logs", "-n", namespace, selector, "--container=api", "--tail=-1");
+    const lines = log.split("\n").filter((line) => line.includes("schemas.dmtf.org/cloud/audit"));
+    // Every Fernet token begins like this.
+    assert.equal(
+      lines.some((line) => line.includes("gAAAAA")),
+      false,
+      `${service} logs a token`,
+    );
+    const events = lines.map(
+      (line) => JSON.parse(line.slice(line.indexOf('{"'), line.lastIndexOf("}") + 1)).payload,
+    );
+    if (
+      !events.some(({ outcome, initiator }) => outcome === "success" && /^[0-9a-f]{32}$/.test(initiator.id))
+    )
+      silent.push(service);
+  }
+  assert.deepEqual(silent, []);
+}
