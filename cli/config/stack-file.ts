@@ -1,4 +1,5 @@
 import { catalogue } from "../../releases/catalogue/catalogue";
+import { releaseOf } from "../../releases/selection";
 import { type Component, versions } from "../../releases/versions";
 import type { Checked, PlacedFinding } from "./check-part";
 import { isTree, type Tree } from "./values";
@@ -30,8 +31,11 @@ export async function checkStackFile(path: string, { config }: Tree): Promise<Ch
     }));
     if (!Object.hasOwn(versions, key)) return { options: 0, findings, notes: [] };
     const settings = isTree(input[key]) ? input[key] : {};
-    const named = settings.release ?? input.release;
-    const release = typeof named === "string" && named !== "" ? named : versions[key as Component];
+    const named = {
+      release: textOrNothing(input.release),
+      [key]: { release: textOrNothing(settings.release) },
+    };
+    const release = releaseOf(named, key as Component);
     return {
       subject: { known: catalogue.service(key)!, release },
       options: countOptions(settings.config),
@@ -40,6 +44,9 @@ export async function checkStackFile(path: string, { config }: Tree): Promise<Ch
     };
   });
 }
+
+const textOrNothing = (value: unknown): string | undefined =>
+  (typeof value === "string" && value) || undefined;
 
 /** Lists and objects as they are, all others as texts. */
 const asPulumiHasIt = (value: unknown) =>

@@ -1,16 +1,24 @@
 import { copyImage, installSkopeo, type Manifest, manifestOf } from "../../images/skopeo";
 import { UserError } from "../../lib/error";
+import { publishedAs } from "../../releases/images";
+import { versions } from "../../releases/versions";
 import { printJson, withLogOnStderr } from "../output";
 import { chooseStack } from "../stack";
 import { copiesTable, type Copy, registryOf, type RegistryOptions } from "./registry";
-import { originsOf, settingsOf } from "./stack";
+import { originsOf, type PublishedImage, settingsOf } from "./stack";
 
 export async function mirror(given: string, options: RegistryOptions): Promise<number> {
   const registry = registryOf(given);
-  const { published } = originsOf(await settingsOf(await chooseStack(options.stack)));
+  const { built, published } = originsOf(await settingsOf(await chooseStack(options.stack)));
   const images: Copy[] = [];
   await withLogOnStderr(async () => {
-    if (published.length > 0) await installSkopeo();
+    const standIns = standInsFor(built);
+    if (published.length + standIns.length > 0) await installSkopeo();
+    for (const standIn of standIns) {
+      const image = `${registry}/${standIn.name}`;
+      if (await manifestOf(image, options.insecure ?? false)) images.push({ image, copied: false });
+      else published.push(standIn);
+    }
     for (const { name, reference } of published) {
       const { digest } = await publishedManifest(reference, false);
       const image = `${registry}/${name}`;
@@ -25,6 +33,15 @@ export async function mirror(given: string, options: RegistryOptions): Promise<n
   else console.log(`This project builds all images of the stack. Run: genestack images push ${registry}`);
   return 0;
 }
+
+/** Skyline's newer releases may come from either command. The published image never replaces a pushed one, which has more fixes. */
+const standInsFor = (built: string[]): PublishedImage[] =>
+  built
+    .filter((name) => name.startsWith("skyline:") && name !== `skyline:${versions.skyline}`)
+    .flatMap((name) => {
+      const reference = publishedAs(name);
+      return reference === undefined ? [] : { name, reference };
+    });
 
 /** What a registry has under a reference, which must be there and run on the nodes. */
 export async function publishedManifest(reference: string, insecure: boolean): Promise<Manifest> {

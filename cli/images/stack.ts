@@ -1,6 +1,7 @@
 import { imagesToBuild } from "../../images";
 import { debianImages, programImages, registry } from "../../images/definitions";
 import { publishedAs } from "../../releases/images";
+import { versions } from "../../releases/versions";
 import { imagesOf } from "../../settings/images";
 import { overlaid, overlayOf } from "../../settings/overlay";
 import type { Settings } from "../../settings/schema";
@@ -10,7 +11,12 @@ import { shortName, stackFile } from "../stack";
 export async function settingsOf(stack: string, file = stackFile(stack)): Promise<Settings> {
   const config = overlaid(overlaid({}, file), overlayOf(shortName(stack)));
   const { readSettings } = await import("../../settings/read");
-  return readSettings(readableConfig(config));
+  // These two decide which images a service runs, whatever else it has encrypted.
+  const recovered = Object.keys(versions)
+    .map((service) => `genestack:${service}`)
+    .filter((key) => isEncrypted(config[key] ?? ""))
+    .map((key) => [key, JSON.stringify(JSON.parse(config[key]!), ["release", "image", "secure"])]);
+  return readSettings(readableConfig({ ...config, ...Object.fromEntries(recovered) }));
 }
 
 export const isEncrypted = (setting: string): boolean => setting.includes('"secure":"');

@@ -70,7 +70,14 @@ export async function applyUpgrade(release: string, options: ApplyOptions): Prom
     const previous = stages[index - 1]?.file ?? original;
     const current = isFirst ? target : await findCloud(stack);
     const stageOptions = { ...options, allowChanges, yes: options.yes || !isFirst };
-    if (!(await deploy(current, previous, stage, release, stageOptions))) return undefined;
+    const isDeployed = await deploy(current, previous, stage, release, stageOptions).catch(
+      (error: unknown) => {
+        if (!isFirst)
+          console.error(`Steps before ${index + 1} stay applied. The error concerns only that step.`);
+        throw error;
+      },
+    );
+    if (!isDeployed) return undefined;
     await checkHealth();
   }
   console.log(`All services have ${release} or a newer release.`);

@@ -1,22 +1,12 @@
 import { isAlias, isMap, isScalar, parseDocument } from "yaml";
 import { releaseOf } from "../../releases/selection";
-import { overlaid, overlayOf } from "../../settings/overlay";
 import type { ServiceName, Settings } from "../../settings/schema";
 import { settingsOf } from "../images/stack";
-import { shortName } from "../stack";
 import { withDraft, withSetting } from "../update/stack-file";
 
-/** The settings of a stack file's text. Unlike `settingsOf`, it keeps the release and image of a service that has an encrypted value. */
+/** The settings of a stack file's text. */
 export const readDraft = (stack: string, text: string): Promise<Settings> =>
-  withDraft(text, async (path) => {
-    const settings = await settingsOf(stack, path);
-    const config = overlaid(overlaid({}, path), overlayOf(shortName(stack)));
-    const services = settings.services.map((service) => {
-      const { release, image } = JSON.parse(config[`genestack:${service}`] || "{}");
-      return [service, { ...settings[service], release: release?.toString(), image }];
-    });
-    return { ...settings, ...Object.fromEntries(services) };
-  });
+  withDraft(text, (path) => settingsOf(stack, path));
 
 export const releasesOf = (settings: Settings): Record<string, string> =>
   Object.fromEntries(settings.services.map((service) => [service, releaseOf(settings, service)]));

@@ -9,8 +9,9 @@ import { pushImage } from "../../cli/images/push";
 import { digestsOf } from "../../cli/images/update";
 import { digestOf } from "../../images/archive";
 import { writeArchive } from "../../images/oci";
-import { manifestOf } from "../../images/skopeo";
+import { copyImage, manifestOf } from "../../images/skopeo";
 import { run } from "../../lib/run";
+import { publishedAs } from "../../releases/images";
 import { freePort, password, type Registry, startRegistry } from "../support/registry";
 import { run as genestack } from "../unit/cli/run";
 
@@ -145,4 +146,16 @@ test("A mirror has a published image with its digest, for all architectures", as
   assert.deepEqual(JSON.parse((await genestack("images", "mirror", cloud, "--json")).out), {
     images: [{ image: `${cloud}/skyline:2025.2`, copied: false }],
   });
+});
+
+test("A Skyline release that can also be built is mirrored, unless it has been pushed", async () => {
+  const digest = await publish(publishedAs("skyline:2025.1")!.replace("quay.io/", ""), ["amd64"]);
+  writeFileSync(process.env.GENESTACK_OVERLAY!, 'config:\n  genestack:skyline: { release: "2025.1" }\n');
+  const mirrored = async () => {
+    await genestack("images", "mirror", cloud);
+    return (await manifestOf(`${cloud}/skyline:2025.1`, false))?.digest;
+  };
+  assert.equal(await mirrored(), digest);
+  await copyImage(image, `${cloud}/skyline:2025.1`, false);
+  assert.equal(await mirrored(), await digestOf(image.archive));
 });
