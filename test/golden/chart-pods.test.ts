@@ -128,3 +128,11 @@ test("so do the pods of several workloads, for whatever volumes they share", asy
     );
   }
 });
+
+test("an update keeps the ConfigMaps of pods that it does not replace", async () => {
+  const policyWith = async (strategy?: "OnDelete") =>
+    find(await render(worker({ kind: "DaemonSet", replicas: undefined, strategy })), "ConfigMap", "nova")
+      .metadata.annotations?.["helm.sh/resource-policy"];
+  assert.equal(await policyWith("OnDelete"), "keep");
+  assert.equal(await policyWith(), undefined);
+});
