@@ -44,7 +44,11 @@ before(async () => {
     "openstack-compute-node=enabled",
     "openstack-network-node=enabled",
   );
-  await eventually("Nova knows both nodes", 300, nodesAreUp);
+  await eventually(
+    "Nova knows both nodes",
+    290,
+    async () => (await openstack<unknown[]>("hypervisor", "list")).length === 2,
+  );
   await prepareFirstServer(await stackSettings({ name: "aio", env }), env);
   await boot("earlier");
 
