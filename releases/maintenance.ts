@@ -15,4 +15,4 @@ export function maintenanceOf(release: string, today: Date = new Date()): string
 }
 
 /** The newest release that is known here. */
-export const newestRelease: string = Object.keys(maintainedUntil).at(-1)!;
+export const newestRelease = "2026.2";

@@ -2,7 +2,7 @@ import type { Workload } from "./description";
 import { PROGRAMS, programs } from "./program";
 
 /** Makes an API that validates tokens log CADF events: scripts/sitecustomize.py. */
-export function audited(workload: Workload, service: string): Workload {
+export function audited(workload: Workload, service: string, type: string): Workload {
   const { env = [], volumes } = workload;
   const hasPath = env.some(({ name }) => name === "PYTHONPATH");
   return {
@@ -11,6 +11,7 @@ export function audited(workload: Workload, service: string): Workload {
       ...env,
       ...(hasPath ? [] : [{ name: "PYTHONPATH", value: PROGRAMS }]),
       { name: "AUDITED_SERVICE", value: service },
+      { name: "AUDITED_TYPE", value: type },
     ],
     volumes: { ...volumes, programs: programs(...(volumes?.programs?.files ?? []), "sitecustomize.py") },
   };

@@ -94,10 +94,10 @@ export function workloadValues(
   around: Surroundings,
   config: Configuration,
 ): WorkloadValues {
-  const isApi = description.catalog.some((entry) => entry.workload === name);
+  const api = description.catalog.find((entry) => entry.workload === name);
   const described = description.workloads[name]!;
   const workload =
-    isApi && around.audit && around.keystone ? audited(described, description.name) : described;
+    api && around.audit && around.keystone ? audited(described, description.name, api.type) : described;
   const exposure = name === mainWorkload(description) ? around : around.exposed?.[name];
   const queue = workload.consumer && connectedTo(around.queue!.host, around.queue!.port);
   const checks = workload.checks ?? queue;
@@ -124,7 +124,7 @@ export function workloadValues(
     config[Object.keys(description.config)[0]!] ?? {},
   );
   const env = [...(workload.env ?? []), ...portVariable(workload, proxy), ...limits, ...readers];
-  const enforces = isApi ? "all" : undefined;
+  const enforces = api ? "all" : undefined;
   const pod = podValues({ enforces, ...workload, command, env }, description, around, config, further);
   const { database } = around;
   const awaited = workload.awaitsDatabase && database ? [`${database.host}:${database.port}`] : [];

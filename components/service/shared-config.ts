@@ -83,6 +83,15 @@ export const shutdownTimeout = (seconds: number): EnvValues => ({
   value: `${seconds}`,
 });
 
+/**
+ * Between requests uWSGI gives green threads no time, and RabbitMQ closes connections without a heartbeat. 2026.2 has removed
+ * the option.
+ */
+export const nativeHeartbeat = (release = ""): EnvValues[] =>
+  release < "2026.2"
+    ? [{ name: environmentName("oslo_messaging_rabbit", "heartbeat_in_pthread"), value: "true" }]
+    : [];
+
 function databaseGroups({ databases }: ServiceDescription): Groups {
   const options = {
     // After a failover all are soon where writes go; an absent server is waited for.

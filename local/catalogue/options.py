@@ -167,6 +167,9 @@ def describe_option(option, group):
 def list_options(namespaces):
     from oslo_config import generator
 
+    if "os_brick" in namespaces:
+        # Its defaults read an option of this module, which it does not always import.
+        importlib.import_module("oslo_concurrency.lockutils")
     listed = []
     for namespace, groups in generator._list_opts(namespaces):
         for group, options in groups:

@@ -1,7 +1,10 @@
 // @needs empty-cluster
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { before, beforeEach, test } from "node:test";
+import { parse } from "yaml";
+import { project } from "../../lib/paths";
 import { run } from "../../lib/run";
 import { sleep } from "../../local/node/process";
 import { servicesOverlay } from "../../local/services-overlay";
@@ -19,7 +22,9 @@ let instance: string;
 
 before(async () => {
   const services = ["keystone", "glance", "placement", "neutron", "nova", "cinder", "heat"];
+  const { config } = parse(readFileSync(`${project}/local/stacks/Pulumi.base.yaml`, "utf8"));
   const overlay = servicesOverlay(services, {
+    ...config,
     "genestack:release": "2026.1",
     "genestack:nodeCertificates": true,
   });

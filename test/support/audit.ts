@@ -18,7 +18,10 @@ export async function assertAudited(services: string[]): Promise<void> {
       (line) => JSON.parse(line.slice(line.indexOf('{"'), line.lastIndexOf("}") + 1)).payload,
     );
     if (
-      !events.some(({ outcome, initiator }) => outcome === "success" && /^[0-9a-f]{32}$/.test(initiator.id))
+      !events.some(
+        ({ outcome, initiator, target }) =>
+          outcome === "success" && target.typeURI !== "unknown" && /^[0-9a-f]{32}$/.test(initiator.id),
+      )
     )
       silent.push(service);
   }

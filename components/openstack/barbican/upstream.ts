@@ -9,9 +9,10 @@ export const upstream: Upstream = {
       "2025.1": "20.0.0",
       "2025.2": "21.0.0",
       "2026.1": "22.0.0",
+      "2026.2": "23.0.0",
     },
     // The KMIP plugin registers its options only if this can be imported.
-    pykmip: { "2024.1": "*", "2024.2": "*", "2025.1": "*", "2025.2": "*", "2026.1": "*" },
+    pykmip: { "2024.1": "*", "2024.2": "*", "2025.1": "*", "2025.2": "*", "2026.1": "*", "2026.2": "*" },
   },
   images: {
     barbican: [airship(tableReleases)],

@@ -7,7 +7,7 @@ import { consumer, type ServiceDescription, wsgi } from "../../service/descripti
 import type { InstallContext } from "../../service/install-context";
 import { environment, PROGRAMS, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
-import { serviceDomain, serviceProject } from "../../service/shared-config";
+import { serviceDomain, serviceProject, nativeHeartbeat } from "../../service/shared-config";
 import { endpoints } from "./definition";
 
 /** `Given` is inferred: the configuration as it is written. */
@@ -31,7 +31,8 @@ const file = "blazar.conf";
 export function blazar({
   region,
   keystone,
-}: Pick<BlazarArgs, "region"> & { keystone: Pick<IdentityService, "internalUrl"> }) {
+  release,
+}: Pick<BlazarArgs, "region"> & { keystone: Pick<IdentityService, "internalUrl">; release?: string }) {
   const { protocol, hostname, port } = new URL(keystone.internalUrl);
   const password = {
     name: environmentName("DEFAULT", "os_admin_password"),
@@ -50,8 +51,7 @@ export function blazar({
           password,
           { name: "PYTHONPATH", value: PROGRAMS },
           { name: "APPLICATION", value: "blazar.api.wsgi_app:init_app" },
-          // Between requests uwsgi gives green threads no time, and RabbitMQ closes connections without a heartbeat.
-          { name: environmentName("oslo_messaging_rabbit", "heartbeat_in_pthread"), value: "true" },
+          ...nativeHeartbeat(release),
         ],
         volumes: { programs: { path: PROGRAMS, files: ["internal_keystone.py"] } },
         dependsOn: ["StatefulSet/manager"],

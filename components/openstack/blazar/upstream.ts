@@ -10,7 +10,7 @@ const endpointType: Option = {
 
 export const upstream: Upstream = {
   packages: {
-    blazar: { "2025.1": "15.1.0", "2025.2": "16.0.0", "2026.1": "17.0.0" },
+    blazar: { "2025.1": "15.1.0", "2025.2": "16.0.0", "2026.1": "17.0.0", "2026.2": "18.0.0" },
     // Nova's scheduler filter for reservations.
     "blazar-nova": { "2024.1": "5.0.0", "2025.1": "7.0.0", "2026.1": "9.0.0" },
   },

@@ -11,7 +11,10 @@ export const upstream: Upstream = {
       "2025.1": "26.3.0",
       "2025.2": "27.0.0",
       "2026.1": "28.2.0",
+      "2026.2": "29.0.0",
     },
+    // No longer a dependency, but the list of options imports it.
+    "google-api-python-client": { "2026.2": "*" },
   },
   images: {
     cinder: [

@@ -4,8 +4,8 @@ import type { Upstream } from "../../service/definition";
 
 export const upstream: Upstream = {
   packages: {
-    "freezer-api": { "2025.1": "16.0.0", "2025.2": "17.0.0", "2026.1": "18.0.0" },
-    freezer: { "2025.1": "16.0.0", "2025.2": "17.0.0", "2026.1": "18.0.0" },
+    "freezer-api": { "2025.1": "16.0.0", "2025.2": "17.0.0", "2026.1": "18.0.0", "2026.2": "19.0.0" },
+    freezer: { "2025.1": "16.0.0", "2025.2": "17.0.0", "2026.1": "18.0.0", "2026.2": "19.0.0" },
   },
   images: {
     freezer: [rackspace(["2025.1", "2026.1"]), airship(["2025.2"], { repository: "freezer-api" })],

@@ -11,6 +11,7 @@ export const upstream: Upstream = {
       "2025.1": "29.1.0",
       "2025.2": "32.1.0",
       "2026.1": "35.1.0",
+      "2026.2": "39.0.0",
     },
     "ironic-inspector": { "2024.1": "12.1.1", "2024.2": "12.3.0", "2025.1": "12.4.0", "2025.2": "12.5.0" },
     "ironic-ui": { "2024.1": "6.3.0", "2025.1": "6.5.0", "2026.1": "6.8.0" },
@@ -69,10 +70,10 @@ export const upstream: Upstream = {
         auto_discovery: {
           enabled: flag(false),
           driver: text(),
-          ...during("2025.1-2026.1", { inspection_scope: text() }),
+          ...during("2025.1-2026.2", { inspection_scope: text() }),
         },
         pxe_filter: { dhcp_hostsdir: text(), supported_inspect_interfaces: texts(["agent"]) },
-        inspection_rules: during("2025.1-2026.1", {
+        inspection_rules: during("2025.1-2026.2", {
           built_in_rules: text(),
           mask_secrets: { type: "string", choices: ["always", "never", "sensitive"], default: "always" },
         }),

@@ -23,10 +23,10 @@ export function neutronConfig(args: NeutronSurroundings) {
       DEFAULT: {
         core_plugin: "ml2",
         service_plugins: servicePlugins,
-        bind_host: "0.0.0.0",
-        bind_port: endpoints.api.port,
+        ...(release < "2026.2"
+          ? { bind_host: "0.0.0.0", bind_port: endpoints.api.port, api_workers: workers }
+          : {}),
         api_paste_config: `${environment}/etc/neutron/api-paste.ini`,
-        api_workers: workers,
         // A pod that ends would close connections just as clients send the next request. uwsgi keeps none either way.
         ...(release < "2025.1" ? { wsgi_keep_alive: false, wsgi_default_pool_size: requestsPerWorker } : {}),
         // There are no agents to hear from, or to tell of changes.

@@ -14,7 +14,10 @@ export const upstream: Upstream = {
       "2025.1": "26.0.6",
       "2025.2": "27.0.4",
       "2026.1": "28.0.2",
+      "2026.2": "29.0.0",
     },
+    // Neutron imports it, but its wheel does not require it.
+    pyroute2: { "2026.2": "*" },
   },
   images: {
     neutron: [airship(tableReleases)],

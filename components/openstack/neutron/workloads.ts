@@ -36,7 +36,9 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
           ),
       },
     };
-  const api = wsgi("neutron.cmd.server:main_api_uwsgi", {
+  const application =
+    args.release < "2026.2" ? "neutron.cmd.server:main_api_uwsgi" : "neutron.wsgi.api:application=";
+  const api = wsgi(application, {
     ...common,
     ...port,
     // Each worker registers in the table ovn_hash_ring.

@@ -14,7 +14,7 @@ import { seed } from "../../service/seed";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { serviceClean } from "../../service/service-clean";
 import { originOf } from "../../service/service-url";
-import { greenPool } from "../../service/shared-config";
+import { greenPool, nativeHeartbeat } from "../../service/shared-config";
 import type { EnvValues } from "../../service/values";
 import { cephKeys, fileBackends } from "../cinder/backends";
 import { backendsOf } from "../cinder/settings";
@@ -86,15 +86,14 @@ export class Nova<const Given = {}> extends OpenStackService {
 const manage = (...words: string[]) => [`${environment}/bin/nova-manage`, ...words];
 
 /** An API, under one name for all its pods: Nova keeps each name in its list of services for good. */
-const api = (name: string, files: string[]): EnvValues[] => [
+const api = (name: string, files: string[], release?: string): EnvValues[] => [
   { name: "OS_DEFAULT__HOST", value: name },
   // The first one is the paste pipeline, which the image has.
   {
     name: "OS_NOVA_CONFIG_FILES",
     value: [`${environment}/etc/nova/api-paste.ini`, ...files.map((file) => `/etc/nova/${file}`)].join(";"),
   },
-  // Between requests uwsgi gives green threads no time, and RabbitMQ closes connections without a heartbeat.
-  { name: environmentName("oslo_messaging_rabbit", "heartbeat_in_pthread"), value: "true" },
+  ...nativeHeartbeat(release),
 ];
 
 /** The first scheduler alone looks for new hosts, as Nova wants it: together they would map a host twice. */
@@ -181,7 +180,7 @@ export function nova(args: NovaSurroundings) {
       // No StatefulSets as the ones below: they take no messages but replies, and scale with their load.
       api: {
         ...wsgi(applications.api, { port: endpoints.api.port, health: "/" }),
-        env: [...api("nova-api", ofApis), ...(cellReaders?.env ?? [])],
+        env: [...api("nova-api", ofApis, args.release), ...(cellReaders?.env ?? [])],
         volumes: cellReaders?.volumes,
         // Never `nova`, which cell0 would inherit: scripts/nova_api.py.
         replicaReads: { nova_api: "all" },
@@ -191,7 +190,7 @@ export function nova(args: NovaSurroundings) {
       // For Neutron's agents on the nodes. It has no address outside of the cluster, and believes who knows the secret.
       metadata: {
         ...wsgi(applications.metadata, { port: 8775, health: "/" }),
-        env: [...api("nova-metadata", ofApis), sharedSecret],
+        env: [...api("nova-metadata", ofApis, args.release), sharedSecret],
         files: ofApis,
         ...afterConductor,
       },

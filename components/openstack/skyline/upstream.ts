@@ -8,6 +8,7 @@ export const upstream: Upstream = {
       "2025.1": "6.0.1",
       "2025.2": "7.0.0",
       "2026.1": "8.0.0",
+      "2026.2": "9.0.0",
     },
     // The wheel of 8.0.0 has a JavaScript bundle of 2022, which cannot log in.
     "skyline-console": { "2024.2": "5.0.1", "2025.1": "6.0.2", "2026.1": "7.0.1" },

@@ -4,7 +4,7 @@ import type { Upstream } from "../../service/definition";
 
 export const upstream: Upstream = {
   packages: {
-    zaqar: { "2025.1": "20.1.3", "2025.2": "21.0.3", "2026.1": "22.0.3" },
+    zaqar: { "2025.1": "20.1.3", "2025.2": "21.0.3", "2026.1": "22.0.3", "2026.2": "23.0.1" },
   },
   images: {
     zaqar: [rackspace(["2025.1", "2026.1"]), airship(["2025.2"])],

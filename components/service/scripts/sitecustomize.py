@@ -29,6 +29,10 @@ def audited(application: Callable[..., Any]) -> Callable[..., Any]:
     audit_map = f"{sys.prefix}/etc/pycadf/{os.environ['AUDITED_SERVICE']}_api_audit_map.conf"
     options = {"audit_map_file": audit_map} if os.path.exists(audit_map) else {}
     middleware = audit.AuditMiddleware(application, use_oslo_messaging="false", **options)
+    # Upstream finds the target by the port in the request's URL, and behind a gateway there is none.
+    events, service_type = middleware._cadf_audit, os.environ["AUDITED_TYPE"]
+    events._MAP = events._MAP._replace(default_target_endpoint_type=service_type)
+    events._MAP.service_endpoints.setdefault(service_type, f"service/{service_type}")
     middleware._notifier = JsonNotifier()
     return lambda environ, start: (middleware if "HTTP_X_AUTH_TOKEN" in environ else application)(environ, start)
 
