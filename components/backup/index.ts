@@ -3,6 +3,7 @@ import { HelmChart, type Patch } from "../chart";
 import type { Cache, Database } from "../infrastructure";
 import { ownChart } from "../infrastructure/charts";
 import { labelsOf } from "../infrastructure/labels";
+import { cachePolicies } from "../service/cache-access";
 import { filledSecret } from "../service/filled-secret";
 import { withProgramFolders } from "../service/program-folders";
 import { jobsRestoreOf, type Restore, restoreOf } from "./restore";
@@ -73,6 +74,10 @@ export class Backups extends pulumi.ComponentResource {
           }),
         ),
         patches: args.patches,
+        postRender: (objects) => [
+          ...objects,
+          ...cachePolicies(args.cache, "backup", ["restore", "direct-restore"]),
+        ],
       },
       { parent: this, dependsOn: [...reader.ready, ...key] },
     );

@@ -5,7 +5,11 @@ import type { ServiceDescription } from "./description";
 import type { ServiceValues, WorkloadValues } from "./values";
 
 /** The components whose configuration or environment names the cache. */
-function cacheUsers(description: ServiceDescription, values: ServiceValues, server: string): string[] {
+export function cacheUsers(
+  description: ServiceDescription,
+  values: ServiceValues,
+  { servers }: Cache,
+): string[] {
   const usesCache = ({
     env,
     volumes = {},
@@ -17,31 +21,25 @@ function cacheUsers(description: ServiceDescription, values: ServiceValues, serv
       // keystonemiddleware's option, which is in every process's file. Only those that serve requests read it.
       .filter((line) => port || !line.startsWith("memcached_servers"))
       .concat(JSON.stringify(env ?? []))
-      .some((text) => text.includes(server));
+      .some((text) => text.includes(servers[0]!));
   return [values.workloads, values.jobs, values.cronJobs]
     .flatMap((pods) => Object.entries<Parameters<typeof usesCache>[0]>(pods ?? {}))
     .filter(([name, pod]) => description.workloads[name]?.usesKeystone !== false && usesCache(pod))
     .map(([name]) => name);
 }
 
-/**
- * Admits a service's pods that use memcached, which has no authentication and holds tokens.
- *
- * @param isPatched a patch may give any pod of the service a use for it
- */
+/** Admits these components of a service to memcached, which has no authentication and holds tokens. Default: all of them. */
 export function cachePolicies(
-  description: ServiceDescription,
-  values: ServiceValues,
-  { servers, namespace, endpointLabels }: Cache,
-  isPatched: boolean,
+  { namespace, endpointLabels }: Cache,
+  name: string,
+  components?: string[],
 ): KubeObject[] {
-  const { name } = description;
-  const users = cacheUsers(description, values, servers[0]!);
-  if (!endpointLabels || (users.length === 0 && !isPatched)) return [];
-  const components = { key: "app.kubernetes.io/component", operator: "In", values: users };
+  if (!endpointLabels || components?.length === 0) return [];
   const podSelector = {
     matchLabels: { "app.kubernetes.io/name": name },
-    ...(isPatched ? {} : { matchExpressions: [components] }),
+    ...(components && {
+      matchExpressions: [{ key: "app.kubernetes.io/component", operator: "In", values: components }],
+    }),
   };
   return [
     {

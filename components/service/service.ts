@@ -8,7 +8,7 @@ import { ownChart } from "../infrastructure/charts";
 import { createCredentials, type Credentials } from "../infrastructure/credentials";
 import type { GatewayReference } from "../infrastructure/gateway";
 import { labelsOf } from "../infrastructure/labels";
-import { cachePolicies } from "./cache-access";
+import { cachePolicies, cacheUsers } from "./cache-access";
 import { checkGiven, objectsCheck } from "./check";
 import type { Configuration } from "./configuration";
 import { hasUser, mainWorkload, type ServiceDescription } from "./description";
@@ -170,6 +170,8 @@ export class OpenStackService extends pulumi.ComponentResource {
       others: pulumi.output(args.after ?? []),
       routes: args.routesAfter ?? [],
     };
+    // A patch may give any pod a use for the cache.
+    const cacheClients = args.patches?.length ? undefined : cacheUsers(description, values, args.cache);
     const objects = new HelmChart(
       `${name}-chart`,
       {
@@ -182,7 +184,7 @@ export class OpenStackService extends pulumi.ComponentResource {
         // After the patches: one that opens all of a service's NetworkPolicies must not open memcached.
         postRender: (objects) => [
           ...decoupleJobs(objects, description),
-          ...cachePolicies(description, values, args.cache, !!args.patches?.length),
+          ...cachePolicies(args.cache, description.name, cacheClients),
         ],
         check: (objects) => {
           this.rendered = objects;

@@ -30,10 +30,24 @@ for (const stack of stacks) {
     ["cache", cache, 11211],
   ];
 
-  test(`${stack}: every pod of a service reaches the cache, Keystone and DNS`, () => {
+  test(`${stack}: only its users reach the cache`, () => {
+    for (const user of [
+      "keystone-api",
+      "glance-api",
+      "horizon-dashboard",
+      "nova-conductor",
+      "backup-direct-restore",
+    ])
+      assert.ok(may(named(user), cache, 11211), user);
+    const neighbor: Pod = { namespace: "openstack", labels: {} };
+    for (const other of [neighbor, ...["heat-engine", "nova-novncproxy", "cinder-scheduler"].map(named)])
+      for (const to of [cache, named("cache-proxy")])
+        assert.ok(!may(other, to, 11211), JSON.stringify(other.labels));
+  });
+
+  test(`${stack}: every pod of a service reaches Keystone and DNS`, () => {
     for (const pod of pods) {
       const from = peerOf(pod);
-      assert.ok(may(from, cache, 11211), `${pod.title} to the cache`);
       for (const protocol of ["UDP", "TCP"])
         assert.ok(may(from, dns, 53, protocol), `${pod.title} to DNS, ${protocol}`);
       if (pod.labels["app.kubernetes.io/name"] !== "keystone")

@@ -67,10 +67,15 @@ interface LabelSelector {
 /** Whether a label selector selects an object. Of the operators it knows the one that is used. */
 export function selects(selector: LabelSelector, labels: Record<string, string>): boolean {
   const { matchLabels = {}, matchExpressions = [], ...other } = selector;
-  if (Object.keys(other).length > 0 || matchExpressions.some(({ operator }) => operator !== "In"))
+  if (
+    Object.keys(other).length > 0 ||
+    matchExpressions.some(({ operator }) => !["In", "NotIn"].includes(operator))
+  )
     throw new Error(`cannot evaluate ${JSON.stringify(selector)}`);
   return (
     Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
-    matchExpressions.every(({ key, values }) => values.includes(labels[key]!))
+    matchExpressions.every(
+      ({ key, operator, values }) => values.includes(labels[key]!) === (operator === "In"),
+    )
   );
 }

@@ -317,7 +317,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-314dc930dae1
+                      name: backup-direct-restore-programs-51cbc4149b73
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -478,7 +478,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-37eb67b33f6c
+                      name: backup-drill-programs-70ca24219dfc
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -658,7 +658,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-4eb5abf486b2
+                      name: backup-before-programs-1d21953c3bd7
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -666,7 +666,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-7e2672b3f9dc
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-69d55318ef4d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -678,7 +678,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-7e2672b3f9dc
+  name: backup-before-69d55318ef4d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -828,11 +828,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-4eb5abf486b2
+                  name: backup-before-programs-1d21953c3bd7
         - emptyDir: {}
           name: work
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-key-0bbf3cbc96a7
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-key-dcdf5ec6f0d6
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -844,7 +844,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-key-0bbf3cbc96a7
+  name: backup-key-dcdf5ec6f0d6
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -922,9 +922,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-key-programs-56357d3494f0
+                  name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-4eb5abf486b2
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-1d21953c3bd7
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -2018,16 +2018,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -2198,10 +2199,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-4eb5abf486b2
+  name: backup-before-programs-1d21953c3bd7
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-314dc930dae1
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-51cbc4149b73
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3306,16 +3307,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -3649,10 +3651,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-314dc930dae1
+  name: backup-direct-restore-programs-51cbc4149b73
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-37eb67b33f6c
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-70ca24219dfc
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4757,16 +4759,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -5094,7 +5097,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-37eb67b33f6c
+  name: backup-drill-programs-70ca24219dfc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4
@@ -5138,7 +5141,7 @@ metadata:
   name: backup-json-bfc394062ca4
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-key-programs-56357d3494f0
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-key-programs-f1d052aadaeb
 apiVersion: v1
 data:
   keys.py: |
@@ -5265,16 +5268,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -5305,7 +5309,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-key-programs-56357d3494f0
+  name: backup-key-programs-f1d052aadaeb
   namespace: openstack
 ---
 # kubernetes:core/v1:PersistentVolumeClaim backups-chart/PersistentVolumeClaim/openstack/backup-points

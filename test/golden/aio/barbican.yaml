@@ -651,7 +651,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-kek-a9c8a7367f2a
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-kek-a119971e123a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -663,7 +663,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-kek-a9c8a7367f2a
+  name: barbican-kek-a119971e123a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -753,11 +753,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-kek-programs-56357d3494f0
+                  name: barbican-kek-programs-f1d052aadaeb
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-register-cd777cacd76d
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-register-732b09450c44
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -769,7 +769,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-register-cd777cacd76d
+  name: barbican-register-732b09450c44
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -919,7 +919,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-register-programs-190a3872bbb2
+                  name: barbican-register-programs-03b32ca4be11
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-4d22c3f427f8
 apiVersion: v1
@@ -1179,7 +1179,7 @@ metadata:
   name: barbican-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-kek-programs-56357d3494f0
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-kek-programs-f1d052aadaeb
 apiVersion: v1
 data:
   keys.py: |
@@ -1306,16 +1306,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -1346,10 +1347,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-kek-programs-56357d3494f0
+  name: barbican-kek-programs-f1d052aadaeb
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-register-programs-190a3872bbb2
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-register-programs-03b32ca4be11
 apiVersion: v1
 data:
   administrator.py: |
@@ -1431,7 +1432,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -1454,6 +1458,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -1463,6 +1468,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -1494,6 +1500,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -1519,6 +1532,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -1592,8 +1607,10 @@ data:
           "name": "barbican",
           "password": "BARBICAN_PASSWORD",
           "roles": [
-            "admin",
             "service"
+          ],
+          "revoked_roles": [
+            "admin"
           ],
           "project": "service"
         }
@@ -1619,7 +1636,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-register-programs-190a3872bbb2
+  name: barbican-register-programs-03b32ca4be11
   namespace: openstack
 ---
 # kubernetes:core/v1:Service barbican-chart/Service/openstack/barbican-api
@@ -1779,6 +1796,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: barbican
       app.kubernetes.io/name: barbican
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy barbican-chart/NetworkPolicy/openstack/barbican-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: barbican
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: barbican
+    app.kubernetes.io/part-of: genestack
+  name: barbican-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: barbican
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

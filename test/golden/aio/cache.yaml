@@ -308,7 +308,11 @@ metadata:
 spec:
   ingress:
     - from:
-        - podSelector: {}
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/component: proxy
+              app.kubernetes.io/instance: cache
+              app.kubernetes.io/name: memcached-proxy
       ports:
         - port: 11211
   podSelector:
@@ -344,7 +348,11 @@ spec:
               app.kubernetes.io/name: memcached
   ingress:
     - from:
-        - podSelector: {}
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/component: proxy
+              app.kubernetes.io/instance: cache
+              app.kubernetes.io/name: memcached-proxy
   podSelector:
     matchLabels:
       app.kubernetes.io/component: proxy

@@ -515,7 +515,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: keystone-fernet-setup-programs-56357d3494f0
+                      name: keystone-fernet-setup-programs-f1d052aadaeb
             - emptyDir: {}
               name: state
   schedule: 30 3 1 * *
@@ -631,7 +631,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: keystone-fernet-setup-programs-56357d3494f0
+                      name: keystone-fernet-setup-programs-f1d052aadaeb
             - emptyDir: {}
               name: state
   schedule: 0 */12 * * *
@@ -1040,7 +1040,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-05467b375f79
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-45a1adc53c16
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1052,7 +1052,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-credential-setup-05467b375f79
+  name: keystone-credential-setup-45a1adc53c16
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1149,7 +1149,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-fernet-setup-programs-56357d3494f0
+                  name: keystone-fernet-setup-programs-f1d052aadaeb
         - emptyDir: {}
           name: state
 ---
@@ -1473,7 +1473,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-983b44e2ed17
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-675ed0968078
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1485,7 +1485,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-983b44e2ed17
+  name: keystone-deregister-675ed0968078
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1667,11 +1667,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-deregister-programs-15c65ed709b4
+                  name: keystone-deregister-programs-916f49a997a2
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-fernet-setup-da9838c3cbc4
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-fernet-setup-c97ac8f4dd72
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1683,7 +1683,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-fernet-setup-da9838c3cbc4
+  name: keystone-fernet-setup-c97ac8f4dd72
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1780,7 +1780,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-fernet-setup-programs-56357d3494f0
+                  name: keystone-fernet-setup-programs-f1d052aadaeb
         - emptyDir: {}
           name: state
 ---
@@ -2125,7 +2125,7 @@ metadata:
   name: keystone-conf-4e14a516fe5d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-15c65ed709b4
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-916f49a997a2
 apiVersion: v1
 data:
   administrator.py: |
@@ -2268,7 +2268,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -2291,10 +2294,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-programs-15c65ed709b4
+  name: keystone-deregister-programs-916f49a997a2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-fernet-setup-programs-56357d3494f0
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-fernet-setup-programs-f1d052aadaeb
 apiVersion: v1
 data:
   keys.py: |
@@ -2421,16 +2424,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -2461,7 +2465,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-fernet-setup-programs-56357d3494f0
+  name: keystone-fernet-setup-programs-f1d052aadaeb
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-job-config
@@ -2706,6 +2710,44 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: keystone
       app.kubernetes.io/name: keystone
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy keystone-chart/NetworkPolicy/openstack/keystone-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: keystone
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: keystone
+    app.kubernetes.io/part-of: genestack
+  name: keystone-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+                  - db-sync
+                  - fernet-setup
+                  - credential-setup
+                  - bootstrap
+                  - db-contract
+                  - deregister
+                  - trust-flush
+                  - fernet-rotate
+                  - credential-rotate
+            matchLabels:
+              app.kubernetes.io/name: keystone
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

@@ -422,7 +422,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-conf-8ec7f1f4020d
+                  name: neutron-conf-f844f151e97d
               - configMap:
                   name: neutron-ml2-conf-ini-abcfecb09669
         - name: ovn
@@ -717,7 +717,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: neutron-conf-8ec7f1f4020d
+                      name: neutron-conf-f844f151e97d
                   - configMap:
                       name: neutron-ml2-conf-ini-abcfecb09669
             - name: ovn
@@ -953,7 +953,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-57a6a9c3dfb0
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-81b1f978bd9a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -965,7 +965,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-57a6a9c3dfb0
+  name: neutron-register-81b1f978bd9a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1115,7 +1115,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-register-programs-7edbd78d4c6a
+                  name: neutron-register-programs-01d693a1d5ed
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-1f9ddcb9a90e
 apiVersion: v1
@@ -1302,7 +1302,7 @@ metadata:
   name: neutron-api-programs-1f9ddcb9a90e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-8ec7f1f4020d
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-f844f151e97d
 apiVersion: v1
 data:
   neutron.conf: |
@@ -1312,8 +1312,8 @@ data:
     service_plugins = ovn-router,qos,trunk,segments,port_forwarding,log
     bind_host = 0.0.0.0
     bind_port = 9696
-    api_paste_config = /var/lib/openstack/etc/neutron/api-paste.ini
     api_workers = 1
+    api_paste_config = /var/lib/openstack/etc/neutron/api-paste.ini
     wsgi_keep_alive = false
     wsgi_default_pool_size = 2
     rpc_workers = 0
@@ -1391,7 +1391,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-conf-8ec7f1f4020d
+  name: neutron-conf-f844f151e97d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-job-config
@@ -1434,8 +1434,8 @@ data:
     service_plugins = ovn-router,qos,trunk,segments,port_forwarding,log
     bind_host = 0.0.0.0
     bind_port = 9696
-    api_paste_config = /var/lib/openstack/etc/neutron/api-paste.ini
     api_workers = 1
+    api_paste_config = /var/lib/openstack/etc/neutron/api-paste.ini
     wsgi_keep_alive = false
     wsgi_default_pool_size = 2
     rpc_workers = 0
@@ -1876,7 +1876,7 @@ metadata:
   name: neutron-ovn-repair-programs-61795b5132f2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-7edbd78d4c6a
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-01d693a1d5ed
 apiVersion: v1
 data:
   administrator.py: |
@@ -1958,7 +1958,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -1981,6 +1984,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -1990,6 +1994,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -2021,6 +2026,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -2046,6 +2058,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -2146,7 +2160,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-programs-7edbd78d4c6a
+  name: neutron-register-programs-01d693a1d5ed
   namespace: openstack
 ---
 # kubernetes:core/v1:Service neutron-chart/Service/openstack/neutron-api
@@ -2334,6 +2348,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: neutron
       app.kubernetes.io/name: neutron
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy neutron-chart/NetworkPolicy/openstack/neutron-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: neutron
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

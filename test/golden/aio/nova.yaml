@@ -596,6 +596,9 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /console-certificates
+              name: console-certificates
+              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
@@ -660,6 +663,9 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /console-certificates
+              name: console-certificates
+              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
@@ -719,6 +725,9 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /console-certificates
+              name: console-certificates
+              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
@@ -767,6 +776,17 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: console-certificates
+          secret:
+            defaultMode: 288
+            items:
+              - key: vnc.key
+                path: vnc.key
+              - key: vnc.crt
+                path: vnc.crt
+              - key: vnc-ca.crt
+                path: vnc-ca.crt
+            secretName: nova-node-certificates
         - hostPath:
             path: /dev
             type: DirectoryOrCreate
@@ -799,7 +819,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-libvirt-programs-8733235aa018
+                  name: nova-libvirt-programs-9374844c80e7
         - hostPath:
             path: /var/lib/libvirt/etc/secrets
             type: DirectoryOrCreate
@@ -1424,7 +1444,6 @@ spec:
     metadata:
       annotations:
         genestack.io/secret-nova-database: [unknown]
-        genestack.io/secret-nova-keystone: [unknown]
         genestack.io/secret-nova-queue: [unknown]
       labels:
         app.kubernetes.io/component: novncproxy
@@ -1452,41 +1471,16 @@ spec:
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
               value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
-            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
-            - name: OS_SERVICE_USER__PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
-            - name: OS_PLACEMENT__PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
-            - name: OS_NEUTRON__PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
-            - name: OS_CINDER__PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
-            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
-            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
+            - name: OS_VNC__AUTH_SCHEMES
+              value: vencrypt,none
+            - name: OS_VNC__VENCRYPT_CLIENT_KEY
+              value: /console-certificates/vnc.key
+            - name: OS_VNC__VENCRYPT_CLIENT_CERT
+              value: /console-certificates/vnc.crt
+            - name: OS_VNC__VENCRYPT_CA_CERTS
+              value: /console-certificates/vnc-ca.crt
+            - name: OS_CACHE__ENABLED
+              value: "false"
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -1535,6 +1529,9 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /console-certificates
+              name: console-certificates
               readOnly: true
             - mountPath: /var/lib/nova
               name: state
@@ -1589,6 +1586,17 @@ spec:
             sources:
               - configMap:
                   name: nova-conf-b25b2c655bea
+        - name: console-certificates
+          secret:
+            defaultMode: 288
+            items:
+              - key: vnc.key
+                path: vnc.key
+              - key: vnc.crt
+                path: vnc.crt
+              - key: vnc-ca.crt
+                path: vnc-ca.crt
+            secretName: nova-node-certificates
         - emptyDir: {}
           name: state
 ---
@@ -4164,6 +4172,113 @@ spec:
         - emptyDir: {}
           name: state
 ---
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-node-certificates-73c5b9d2e0fb
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: node-certificates
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-node-certificates-73c5b9d2e0fb
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: node-certificates
+        app.kubernetes.io/instance: nova
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: nova
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/certificates.py
+            - nova-node-certificates
+            - libvirt
+            - qemu
+            - vnc
+          env:
+            - name: CLUSTER_DOMAIN
+              value: cluster.local
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: node-certificates
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: nova-node-certificates
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: nova-job-config
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: nova-node-certificates-programs-fd84c98f4acf
+        - emptyDir: {}
+          name: state
+---
 # kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-2e6060158c5f
 apiVersion: batch/v1
 kind: Job
@@ -4414,7 +4529,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-336f633b5b8c
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-a6b2e9ba1436
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4426,7 +4541,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-336f633b5b8c
+  name: nova-register-a6b2e9ba1436
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4576,7 +4691,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-register-programs-2de92ec7bfe1
+                  name: nova-register-programs-0d579217fa80
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-e3b0c44298fc
 apiVersion: v1
@@ -5488,7 +5603,7 @@ metadata:
   name: nova-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-8733235aa018
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-9374844c80e7
 apiVersion: v1
 data:
   libvirt-state.sh: |
@@ -5549,17 +5664,18 @@ data:
       (umask 077 && sed -n 's/^[[:space:]]*key[[:space:]]*=[[:space:]]*//p' "$2" >"/etc/libvirt/secrets/$1.base64")
     }
 
-    # Nodes hand servers over to each other. Their libvirtds know each other by one certificate; QEMU, whose servers may be anyone's,
+    # Nodes hand servers over to each other. Their libvirtds know each other by a certificate; QEMU, whose servers may be anyone's,
     # has another one, in a folder of the node's: servers outlive the files of the pod that started them.
     trust_nodes() {
+      identity=${LIBVIRT_IDENTITY:-/node-certificates/libvirt}
       [ -z "${MIGRATION_NETWORK:-}" ] ||
         NODE_IP=$(sh "${0%/*}/node-address.sh" "$MIGRATION_NETWORK" genestack:nova.migrationNetwork)
       mkdir -p /etc/pki/CA /etc/pki/libvirt/private /var/lib/libvirt/migration
-      install -m 0444 /node-certificates/libvirt-ca.crt /etc/pki/CA/cacert.pem
+      install -m 0444 "$identity-ca.crt" /etc/pki/CA/cacert.pem
       install -m 0444 /node-certificates/qemu-ca.crt /var/lib/libvirt/migration/ca-cert.pem
       for role in server client; do
-        install -m 0444 /node-certificates/libvirt.crt "/etc/pki/libvirt/${role}cert.pem"
-        install -m 0400 /node-certificates/libvirt.key "/etc/pki/libvirt/private/${role}key.pem"
+        install -m 0444 "$identity.crt" "/etc/pki/libvirt/${role}cert.pem"
+        install -m 0400 "$identity.key" "/etc/pki/libvirt/private/${role}key.pem"
         install -m 0444 /node-certificates/qemu.crt "/var/lib/libvirt/migration/$role-cert.pem"
         install -m 0400 -o libvirt-qemu /node-certificates/qemu.key "/var/lib/libvirt/migration/$role-key.pem"
       done
@@ -5573,6 +5689,20 @@ data:
       cat >>/etc/libvirt/libvirtd.conf <<CONF
     listen_addr = "$NODE_IP"
     host_uuid = "$(cat /var/lib/libvirt/host-uuid)"
+    CONF
+    }
+
+    # VeNCrypt: a console accepts only TLS, with the console proxy's certificate. Running instances keep what they started with.
+    protect_consoles() {
+      folder=/var/lib/libvirt/console
+      mkdir -p "$folder"
+      install -m 0444 /console-certificates/vnc-ca.crt "$folder/ca-cert.pem"
+      install -m 0444 /console-certificates/vnc.crt "$folder/server-cert.pem"
+      install -m 0400 -o libvirt-qemu /console-certificates/vnc.key "$folder/server-key.pem"
+      cat >>/etc/libvirt/qemu.conf <<CONF
+    vnc_tls = 1
+    vnc_tls_x509_cert_dir = "$folder"
+    vnc_tls_x509_verify = 1
     CONF
     }
 
@@ -5617,6 +5747,7 @@ data:
     log_outputs = "3:stderr"
     CONF
       [ ! -d /node-certificates ] || trust_nodes
+      [ ! -d /console-certificates ] || protect_consoles
       for keyring in /ceph-keys/*/keyring; do
         [ ! -f "$keyring" ] || ceph_secret "$(basename "$(dirname "$keyring")")" "$keyring"
       done
@@ -5658,13 +5789,15 @@ data:
 immutable: true
 kind: ConfigMap
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/component: configuration
     app.kubernetes.io/instance: nova
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-libvirt-programs-8733235aa018
+  name: nova-libvirt-programs-9374844c80e7
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2
@@ -5698,7 +5831,247 @@ metadata:
   name: nova-mount-cbe540bb3ab2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-2de92ec7bfe1
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-node-certificates-programs-fd84c98f4acf
+apiVersion: v1
+data:
+  certificates.py: |
+    """Fills a Secret with certificates for pods that know each other by their names in the DNS: a-b-c-d.NAMESPACE.pod.CLUSTER_DOMAIN.
+
+    For each NAME it makes NAME.key, NAME.crt, which is that of every pod of the namespace, and NAME-ca.crt, the certificate of the
+    authority that has signed it. Nobody keeps that one's key. Existing ones are kept unless they are for another domain.
+
+    Usage: certificates.py SECRET NAME...
+    """
+
+    import os
+    import pathlib
+    import ssl
+    import subprocess
+    import sys
+    import tempfile
+
+    import keys
+    import kubernetes_api
+
+    REQUEST = """
+    [req]
+    distinguished_name = name
+    [name]
+    [authority]
+    basicConstraints = critical, CA:TRUE
+    [pod]
+    basicConstraints = critical, CA:FALSE
+    subjectAltName = DNS:{pods}
+    """
+
+
+    def make(name: str, pods: str) -> dict[str, bytes]:
+        with tempfile.TemporaryDirectory() as folder:
+            files = pathlib.Path(folder)
+            (files / "request").write_text(REQUEST.format(pods=pods))
+
+            def certify(what: str, *signed: str) -> None:
+                command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 36500 -config request"
+                about = ["-extensions", what, "-subj", f"/CN=nova {name} {what}", "-keyout", f"{what}.key", "-out", f"{what}.crt"]
+                subprocess.run([*command.split(), *about, *signed], cwd=folder, check=True)
+
+            certify("authority")
+            certify("pod", "-CA", "authority.crt", "-CAkey", "authority.key")
+            return {
+                f"{name}.key": (files / "pod.key").read_bytes(),
+                f"{name}.crt": (files / "pod.crt").read_bytes(),
+                f"{name}-ca.crt": (files / "authority.crt").read_bytes(),
+            }
+
+
+    def for_other_domain(certificate: bytes, pods: str) -> bool:
+        """True only of a certificate that this script made; one that an operator put there is kept."""
+        der = ssl.PEM_cert_to_DER_cert(certificate.decode()) if certificate.startswith(b"-----BEGIN CERT") else b""
+        return b" authority" in der and b".pod." in der and pods.encode() not in der
+
+
+    def main(secret: str, *names: str) -> None:
+        found, data = keys.read(secret)
+        pods = f"*.{kubernetes_api.read('namespace')}.pod.{os.environ.get('CLUSTER_DOMAIN', 'cluster.local')}"
+        missing = [name for name in names if f"{name}.key" not in data or for_other_domain(data[f"{name}.crt"], pods)]
+        for name in missing:
+            data |= make(name, pods)
+        if missing:
+            keys.call(secret, keys.patch_of(found, data))
+        print(f"{secret}: created {', '.join(missing) or 'nothing, all exist'}")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+  keys.py: |
+    """Makes and rotates the keys in a Secret. What is there already is never made anew: it has encrypted something.
+
+    Keystone reads one as a folder of files named 0, 1, 2, ... As in Keystone's own repositories, 0 is the staged key, the
+    highest number the primary one, with which Keystone encrypts, and those between may still decrypt. A key is staged one
+    period before it becomes primary, so that every server has it by then.
+    https://docs.openstack.org/keystone/latest/admin/fernet-token-faq.html
+
+    Usage: keys.py setup|rotate SECRET MAX_ACTIVE_KEYS
+           keys.py fill SECRET NAME TEXT   puts a text there; {fernet} in it becomes a key, {hex} 32 random characters,
+                                           {identity} a private key and its certificate, which vouches for itself
+    """
+
+    import base64
+    import os
+    import secrets
+    import subprocess
+    import sys
+
+    import kubernetes_api
+
+
+    def new_key():
+        """A key as cryptography.fernet.Fernet.generate_key() makes it."""
+        return base64.urlsafe_b64encode(os.urandom(32))
+
+
+    def new_identity():
+        """For those who trust whoever has the same one: no authority signs it, and it does not end."""
+        command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 36500 -keyout - -out -"
+        made = subprocess.run([*command.split(), "-subj", "/CN=genestack"], check=True, capture_output=True, text=True)
+        return made.stdout
+
+
+    class Made(dict):
+        """What a text asks for, made when it does."""
+
+        makers = {"fernet": lambda: new_key().decode(), "hex": lambda: secrets.token_hex(16), "identity": new_identity}
+
+        def __missing__(self, name):
+            return self.makers[name]()
+
+
+    def rotate(keys, max_active_keys):
+        """The keys (number -> key) after one rotation: staged becomes primary, the oldest ones go."""
+        rotated = {number: key for number, key in keys.items() if number != 0}
+        rotated[max(keys) + 1] = keys[0]
+        newest = sorted(rotated)[-(max_active_keys - 1) :]
+        return {0: new_key(), **{number: rotated[number] for number in newest}}
+
+
+    def call(secret, patch=None):
+        """Reads a Secret of the pod's namespace, or changes it."""
+        return kubernetes_api.call(f"/api/v1/namespaces/{kubernetes_api.read('namespace')}/secrets/{secret}", patch)
+
+
+    def read(secret):
+        """The Secret, and its data (name -> bytes)."""
+        found = call(secret)
+        return found, {name: base64.b64decode(value) for name, value in (found.get("data") or {}).items()}
+
+
+    def patch_of(found, data):
+        """A merge patch to the given data (name -> bytes); it fails where someone else changed the Secret meanwhile."""
+        encoded = {name: base64.b64encode(value).decode() for name, value in data.items()}
+        gone = {name: None for name in found.get("data") or {} if name not in encoded}
+        return {"metadata": {"resourceVersion": found["metadata"]["resourceVersion"]}, "data": {**gone, **encoded}}
+
+
+    def fill(secret, name, text):
+        found, data = read(secret)
+        if name in data:
+            print(f"{secret}: has {name}, nothing to do")
+            return
+        made = text.format_map(Made())
+        call(secret, patch_of(found, {**data, name: made.encode()}))
+        print(f"{secret}: made {name}")
+
+
+    def change_keys(action, secret, max_active_keys):
+        found, data = read(secret)
+        keys = {int(name): key for name, key in data.items()}
+        if action == "setup" and keys:
+            print(f"{secret}: has {len(keys)} keys, nothing to do")
+            return
+        if action == "rotate" and not keys:
+            sys.exit(f"{secret}: has no keys to rotate")
+        keys = {0: new_key(), 1: new_key()} if action == "setup" else rotate(keys, max_active_keys)
+        call(secret, patch_of(found, {str(number): key for number, key in keys.items()}))
+        print(f"{secret}: keys {', '.join(map(str, sorted(keys)))}")
+
+
+    def main(action, secret, *arguments):
+        if action == "fill":
+            fill(secret, *arguments)
+        else:
+            change_keys(action, secret, int(arguments[0]))
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-node-certificates-programs-fd84c98f4acf
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-0d579217fa80
 apiVersion: v1
 data:
   administrator.py: |
@@ -5780,7 +6153,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -5803,6 +6179,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -5812,6 +6189,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -5843,6 +6221,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -5868,6 +6253,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -5968,7 +6355,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-programs-2de92ec7bfe1
+  name: nova-register-programs-0d579217fa80
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scheduler-conf-5fd39041693f
@@ -6195,6 +6582,20 @@ metadata:
   name: nova
   namespace: openstack
 ---
+# kubernetes:core/v1:ServiceAccount nova-chart/ServiceAccount/openstack/nova-node-certificates
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: node-certificates
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-node-certificates
+  namespace: openstack
+---
 # kubernetes:gateway.networking.k8s.io/v1:HTTPRoute nova-chart/HTTPRoute/openstack/nova-api
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
@@ -6397,6 +6798,48 @@ spec:
   policyTypes:
     - Ingress
 ---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+                  - metadata
+                  - conductor
+                  - scheduler
+                  - compute
+                  - api-db-sync
+                  - cells
+                  - db-sync
+                  - node-certificates
+                  - online-migrations
+                  - discover-hosts
+                  - flavors
+                  - archive
+                  - service-clean
+            matchLabels:
+              app.kubernetes.io/name: nova
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
+  policyTypes:
+    - Ingress
+---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-metadata
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -6421,6 +6864,33 @@ spec:
       app.kubernetes.io/name: nova
   policyTypes:
     - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-node-certificates-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: node-certificates
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-node-certificates-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: node-certificates
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  policyTypes:
+    - Egress
 ---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-novncproxy
 apiVersion: networking.k8s.io/v1
@@ -6502,7 +6972,7 @@ metadata:
   name: nova-jobs
   namespace: openstack
 spec:
-  minAvailable: 7
+  minAvailable: 8
   selector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -6513,6 +6983,7 @@ spec:
           - db-sync
           - discover-hosts
           - flavors
+          - node-certificates
           - online-migrations
           - register
     matchLabels:
@@ -6581,6 +7052,50 @@ spec:
       app.kubernetes.io/instance: nova
       app.kubernetes.io/name: nova
   unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:rbac.authorization.k8s.io/v1:Role nova-chart/Role/openstack/nova-node-certificates
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: node-certificates
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-node-certificates
+  namespace: openstack
+rules:
+  - apiGroups:
+      - ""
+    resourceNames:
+      - nova-node-certificates
+    resources:
+      - secrets
+    verbs:
+      - get
+      - patch
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding nova-chart/RoleBinding/openstack/nova-node-certificates
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: node-certificates
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-node-certificates
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: nova-node-certificates
+subjects:
+  - kind: ServiceAccount
+    name: nova-node-certificates
+    namespace: openstack
 ---
 # kubernetes:core/v1:Secret database-nova-secret
 apiVersion: v1
@@ -6919,6 +7434,20 @@ metadata:
   name: nova-keystone
   namespace: openstack
 stringData: "[secret]"
+type: Opaque
+---
+# kubernetes:core/v1:Secret nova-node-certificates
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/component: node-certificates
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-node-certificates
+  namespace: openstack
 type: Opaque
 ---
 # random:index/randomPassword:RandomPassword nova-keystone-password

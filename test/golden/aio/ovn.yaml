@@ -855,7 +855,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-database-sh-9c92bcacbb98
+                  name: ovn-database-sh-a5baa3aba12f
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -1021,7 +1021,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-database-sh-9c92bcacbb98
+                  name: ovn-database-sh-a5baa3aba12f
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -1036,7 +1036,7 @@ spec:
           requests:
             storage: 1Gi
 ---
-# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-identity-dc94445d1361
+# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-identity-d3f1328de119
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1048,7 +1048,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-identity-dc94445d1361
+  name: ovn-identity-d3f1328de119
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1127,7 +1127,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-identity-programs-56357d3494f0
+                  name: ovn-identity-programs-f1d052aadaeb
 ---
 # kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-schema-274d978a2b4d
 apiVersion: batch/v1
@@ -1504,7 +1504,7 @@ metadata:
   name: ovn-controller-programs-9836eec26672
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-9c92bcacbb98
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-a5baa3aba12f
 apiVersion: v1
 data:
   ovn-database.sh: |
@@ -1603,9 +1603,17 @@ data:
 
     [ "${pod##*-}" = 0 ] || follow_first &
 
+    # A second listener for nodes with certificates of their own.
+    rbac=
+    if [ -n "${RBAC_PORT:-}" ]; then
+      sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p' "$identity" /node-ca/ca.crt >/run/ovn/trust.crt
+      tls="--private-key=$identity --certificate=$identity --ca-cert=/run/ovn/trust.crt"
+      rbac=", \"pssl:$RBAC_PORT:0.0.0.0\": {\"inactivity-probe\": 60000, \"role\": \"ovn-controller\"}"
+    fi
+
     # Clients and servers on a busy machine may be silent for longer than the five seconds that they have by default.
     cat >/run/ovn/server.json <<END
-    {"remotes": {"punix:/run/ovn/db.sock": {}, "pssl:$port:0.0.0.0": {"inactivity-probe": 60000}},
+    {"remotes": {"punix:/run/ovn/db.sock": {}, "pssl:$port:0.0.0.0": {"inactivity-probe": 60000}$rbac},
      "databases": {"$file": {}}}
     END
     # shellcheck disable=SC2086
@@ -1620,10 +1628,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-database-sh-9c92bcacbb98
+  name: ovn-database-sh-a5baa3aba12f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-identity-programs-56357d3494f0
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-identity-programs-f1d052aadaeb
 apiVersion: v1
 data:
   keys.py: |
@@ -1750,16 +1758,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -1790,7 +1799,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-identity-programs-56357d3494f0
+  name: ovn-identity-programs-f1d052aadaeb
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-openvswitch-database-sh-23c51a1482d7
@@ -1820,6 +1829,8 @@ data:
 immutable: true
 kind: ConfigMap
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/component: configuration
     app.kubernetes.io/instance: ovn
@@ -1995,6 +2006,8 @@ data:
 immutable: true
 kind: ConfigMap
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/component: configuration
     app.kubernetes.io/instance: ovn

@@ -741,7 +741,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-2b2b469d4771
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-77682fd94d27
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -753,7 +753,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-register-2b2b469d4771
+  name: skyline-register-77682fd94d27
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -903,7 +903,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-register-programs-537bd50ce156
+                  name: skyline-register-programs-6b0ae7df68e0
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-c0286e96b3b1
 apiVersion: v1
@@ -1320,7 +1320,7 @@ metadata:
   name: skyline-py-ccca3ccb8802
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-537bd50ce156
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-6b0ae7df68e0
 apiVersion: v1
 data:
   administrator.py: |
@@ -1402,7 +1402,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -1425,6 +1428,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -1434,6 +1438,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -1465,6 +1470,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -1490,6 +1502,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -1579,7 +1593,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-register-programs-537bd50ce156
+  name: skyline-register-programs-6b0ae7df68e0
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-yaml-698fb678fa63

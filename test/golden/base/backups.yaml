@@ -319,7 +319,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-314dc930dae1
+                      name: backup-direct-restore-programs-51cbc4149b73
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -480,7 +480,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-37eb67b33f6c
+                      name: backup-drill-programs-70ca24219dfc
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -660,7 +660,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-4eb5abf486b2
+                      name: backup-before-programs-1d21953c3bd7
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -668,7 +668,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-0c848ef4bf65
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-dd7fe8784ae2
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -680,7 +680,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-0c848ef4bf65
+  name: backup-before-dd7fe8784ae2
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -830,11 +830,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-4eb5abf486b2
+                  name: backup-before-programs-1d21953c3bd7
         - emptyDir: {}
           name: work
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-key-80ffd5811e36
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-key-01f0e63295db
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -846,7 +846,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-key-80ffd5811e36
+  name: backup-key-01f0e63295db
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -924,9 +924,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-key-programs-56357d3494f0
+                  name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-4eb5abf486b2
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-1d21953c3bd7
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -2020,16 +2020,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -2200,10 +2201,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-4eb5abf486b2
+  name: backup-before-programs-1d21953c3bd7
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-314dc930dae1
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-51cbc4149b73
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3308,16 +3309,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -3651,10 +3653,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-314dc930dae1
+  name: backup-direct-restore-programs-51cbc4149b73
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-37eb67b33f6c
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-70ca24219dfc
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4759,16 +4761,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -5096,7 +5099,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-37eb67b33f6c
+  name: backup-drill-programs-70ca24219dfc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa
@@ -5140,7 +5143,7 @@ metadata:
   name: backup-json-8488f3be4baa
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-key-programs-56357d3494f0
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-key-programs-f1d052aadaeb
 apiVersion: v1
 data:
   keys.py: |
@@ -5267,16 +5270,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -5307,7 +5311,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-key-programs-56357d3494f0
+  name: backup-key-programs-f1d052aadaeb
   namespace: openstack
 ---
 # kubernetes:core/v1:PersistentVolumeClaim backups-chart/PersistentVolumeClaim/openstack/backup-points

@@ -1518,7 +1518,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-99f183339933
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-167d707d3f12
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1530,7 +1530,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-99f183339933
+  name: cinder-register-167d707d3f12
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1680,7 +1680,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-register-programs-51e16b9f0671
+                  name: cinder-register-programs-948d93fb114a
 ---
 # kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-2ce01a734ac3
 apiVersion: batch/v1
@@ -2360,7 +2360,7 @@ metadata:
   name: cinder-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-51e16b9f0671
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-948d93fb114a
 apiVersion: v1
 data:
   administrator.py: |
@@ -2442,7 +2442,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -2465,6 +2468,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -2474,6 +2478,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -2505,6 +2510,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -2530,6 +2542,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -2639,7 +2653,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-programs-51e16b9f0671
+  name: cinder-register-programs-948d93fb114a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-service-clean-programs-9cba104e0bce
@@ -2891,6 +2905,13 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
+        - port: 3307
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
         - port: 5672
           protocol: TCP
       to:
@@ -2976,6 +2997,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: cinder
       app.kubernetes.io/name: cinder
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy cinder-chart/NetworkPolicy/openstack/cinder-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: cinder
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

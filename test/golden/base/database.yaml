@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/configuration: 574db686dddee26664d8233f3013525caeae76552f5244b1c3e39cda462d76a2
+        checksum/configuration: 5e64f588ad23faf66ba9159adb45dff45ba01fa4996bbb3629a1a4fc738d83e7
       labels:
         app.kubernetes.io/component: proxy
         app.kubernetes.io/instance: database-proxy
@@ -53,6 +53,8 @@ spec:
           ports:
             - containerPort: 3306
               name: mariadb
+            - containerPort: 3307
+              name: readers
           readinessProbe:
             periodSeconds: 10
             tcpSocket:
@@ -134,6 +136,19 @@ data:
       server database-0 "${DATABASE_0_SERVICE_HOST}:3306" backup track servers/database-0 tcp-ut 6s
       server database-1 "${DATABASE_1_SERVICE_HOST}:3306" backup track servers/database-1 tcp-ut 6s
       server database-2 "${DATABASE_2_SERVICE_HOST}:3306" backup track servers/database-2 tcp-ut 6s
+
+    listen readers
+      bind :3307
+      balance leastconn
+      # Only the Service knows which node is the writer, but it keeps a lost node for up to a minute. So while any node fails
+      # its check, reads go to all that pass, the writer included.
+      use-server secondary if { nbsrv(servers) eq 3 }
+      server secondary "${DATABASE_SECONDARY_SERVICE_HOST}:3306" weight 0 tcp-ut 6s
+      server database-0 "${DATABASE_0_SERVICE_HOST}:3306" track servers/database-0 tcp-ut 6s
+      server database-1 "${DATABASE_1_SERVICE_HOST}:3306" track servers/database-1 tcp-ut 6s
+      server database-2 "${DATABASE_2_SERVICE_HOST}:3306" track servers/database-2 tcp-ut 6s
+      # The checks depend on the Kubernetes API, and all fail while that is down.
+      server primary "${DATABASE_PRIMARY_SERVICE_HOST}:3306" backup tcp-ut 6s
 
     backend servers
       option httpchk GET /readiness
@@ -243,6 +258,9 @@ spec:
     - name: mariadb
       port: 3306
       targetPort: mariadb
+    - name: readers
+      port: 3307
+      targetPort: readers
   selector:
     app.kubernetes.io/component: proxy
     app.kubernetes.io/instance: database-proxy
@@ -272,6 +290,7 @@ spec:
         - podSelector: {}
       ports:
         - port: 3306
+        - port: 3307
   podSelector:
     matchLabels:
       app.kubernetes.io/component: proxy

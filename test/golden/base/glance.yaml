@@ -1138,7 +1138,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-a965ceacca27
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-eef9e5f2e7fa
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1150,7 +1150,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-a965ceacca27
+  name: glance-register-eef9e5f2e7fa
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1300,7 +1300,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-register-programs-b0e0a91f586c
+                  name: glance-register-programs-68b2af5549cd
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-conf-7385c378a054
 apiVersion: v1
@@ -1653,7 +1653,7 @@ metadata:
   name: glance-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-b0e0a91f586c
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-68b2af5549cd
 apiVersion: v1
 data:
   administrator.py: |
@@ -1735,7 +1735,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -1758,6 +1761,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -1767,6 +1771,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -1798,6 +1803,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -1823,6 +1835,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -1896,8 +1910,10 @@ data:
           "name": "glance",
           "password": "GLANCE_PASSWORD",
           "roles": [
-            "admin",
             "service"
+          ],
+          "revoked_roles": [
+            "admin"
           ],
           "project": "service"
         }
@@ -1923,7 +1939,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-programs-b0e0a91f586c
+  name: glance-register-programs-68b2af5549cd
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-seed-py-cd792aef1707
@@ -2056,6 +2072,13 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
+        - port: 3307
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
         - port: 5672
           protocol: TCP
       to:
@@ -2161,6 +2184,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: glance
       app.kubernetes.io/name: glance
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy glance-chart/NetworkPolicy/openstack/glance-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: glance
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: glance
+    app.kubernetes.io/part-of: genestack
+  name: glance-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: glance
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

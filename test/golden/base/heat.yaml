@@ -1395,7 +1395,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-encryption-1f698001de08
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-encryption-a4a2abcbbc1e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1407,7 +1407,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-encryption-1f698001de08
+  name: heat-encryption-a4a2abcbbc1e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1495,11 +1495,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-encryption-programs-56357d3494f0
+                  name: heat-encryption-programs-f1d052aadaeb
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-5ca4b7d310d1
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-eb24caa28ec7
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1511,7 +1511,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-register-5ca4b7d310d1
+  name: heat-register-eb24caa28ec7
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1672,7 +1672,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-register-programs-4c72e10fa578
+                  name: heat-register-programs-f86e00752229
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-4d22c3f427f8
 apiVersion: v1
@@ -2193,7 +2193,7 @@ metadata:
   name: heat-connected-py-3b29902a4fbc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-encryption-programs-56357d3494f0
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-encryption-programs-f1d052aadaeb
 apiVersion: v1
 data:
   keys.py: |
@@ -2320,16 +2320,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -2360,7 +2361,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-encryption-programs-56357d3494f0
+  name: heat-encryption-programs-f1d052aadaeb
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-job-config
@@ -2481,7 +2482,7 @@ metadata:
   name: heat-policy-yaml-39d75b590d1b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-register-programs-4c72e10fa578
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-register-programs-f86e00752229
 apiVersion: v1
 data:
   administrator.py: |
@@ -2563,7 +2564,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -2586,6 +2590,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -2595,6 +2600,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -2626,6 +2632,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -2651,6 +2664,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -2726,8 +2741,10 @@ data:
           "name": "heat",
           "password": "HEAT_PASSWORD",
           "roles": [
-            "admin",
             "service"
+          ],
+          "revoked_roles": [
+            "admin"
           ],
           "project": "service"
         },
@@ -2770,7 +2787,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-register-programs-4c72e10fa578
+  name: heat-register-programs-f86e00752229
   namespace: openstack
 ---
 # kubernetes:core/v1:Service heat-chart/Service/openstack/heat-api
@@ -2872,6 +2889,13 @@ spec:
           protocol: TCP
     - ports:
         - port: 3306
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 3307
           protocol: TCP
       to:
         - namespaceSelector:
@@ -3060,6 +3084,36 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: heat
       app.kubernetes.io/name: heat
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy heat-chart/NetworkPolicy/openstack/heat-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+                  - cfn
+            matchLabels:
+              app.kubernetes.io/name: heat
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

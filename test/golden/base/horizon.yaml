@@ -834,6 +834,35 @@ spec:
     - Ingress
     - Egress
 ---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy horizon-chart/NetworkPolicy/openstack/horizon-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: horizon
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: horizon
+    app.kubernetes.io/part-of: genestack
+  name: horizon-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - dashboard
+            matchLabels:
+              app.kubernetes.io/name: horizon
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
+  policyTypes:
+    - Ingress
+---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy horizon-chart/NetworkPolicy/openstack/horizon-dashboard
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -325,6 +325,8 @@ spec:
                   fieldPath: metadata.namespace
             - name: MARIADB_OPERATOR_SA_PATH
               value: /var/run/secrets/kubernetes.io/serviceaccount/token
+            - name: WATCH_NAMESPACE
+              value: openstack
           envFrom:
             - configMapRef:
                 name: mariadb-operator-env
@@ -969,6 +971,21 @@ rules:
       - patch
       - watch
 ---
+# kubernetes:rbac.authorization.k8s.io/v1:ClusterRole mariadb-operator-chart/ClusterRole/mariadb-operator-agent-bindings
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: mariadb-operator-agent-bindings
+rules:
+  - apiGroups:
+      - rbac.authorization.k8s.io
+    resources:
+      - clusterrolebindings
+    verbs:
+      - create
+      - list
+      - watch
+---
 # kubernetes:rbac.authorization.k8s.io/v1:ClusterRole mariadb-operator-chart/ClusterRole/mariadb-operator-cert-controller
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -1040,15 +1057,15 @@ rules:
       - list
       - watch
 ---
-# kubernetes:rbac.authorization.k8s.io/v1:ClusterRoleBinding mariadb-operator-chart/ClusterRoleBinding/mariadb-operator
+# kubernetes:rbac.authorization.k8s.io/v1:ClusterRoleBinding mariadb-operator-chart/ClusterRoleBinding/mariadb-operator-agent-bindings
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: mariadb-operator
+  name: mariadb-operator-agent-bindings
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
-  name: mariadb-operator
+  name: mariadb-operator-agent-bindings
 subjects:
   - kind: ServiceAccount
     name: mariadb-operator
@@ -1147,6 +1164,21 @@ rules:
     verbs:
       - create
       - patch
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding mariadb-operator-chart/RoleBinding/openstack/mariadb-operator
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: mariadb-operator
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: mariadb-operator
+subjects:
+  - kind: ServiceAccount
+    name: mariadb-operator
+    namespace: operators
 ---
 # kubernetes:rbac.authorization.k8s.io/v1:RoleBinding mariadb-operator-chart/RoleBinding/operators/mariadb-operator
 apiVersion: rbac.authorization.k8s.io/v1

@@ -424,7 +424,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-conf-6595e2cee422
+                  name: neutron-conf-1179f044ef32
               - configMap:
                   name: neutron-ml2-conf-ini-dc1cf265c37e
         - name: ovn
@@ -719,7 +719,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: neutron-conf-6595e2cee422
+                      name: neutron-conf-1179f044ef32
                   - configMap:
                       name: neutron-ml2-conf-ini-dc1cf265c37e
             - name: ovn
@@ -955,7 +955,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-30b634380d39
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-68351237ac9f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -967,7 +967,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-30b634380d39
+  name: neutron-register-68351237ac9f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1117,7 +1117,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-register-programs-d687bcc0bc54
+                  name: neutron-register-programs-a2503975ddde
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-1f9ddcb9a90e
 apiVersion: v1
@@ -1304,7 +1304,7 @@ metadata:
   name: neutron-api-programs-1f9ddcb9a90e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-6595e2cee422
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-1179f044ef32
 apiVersion: v1
 data:
   neutron.conf: |
@@ -1314,8 +1314,8 @@ data:
     service_plugins = ovn-router,qos,trunk,segments,port_forwarding,log
     bind_host = 0.0.0.0
     bind_port = 9696
-    api_paste_config = /var/lib/openstack/etc/neutron/api-paste.ini
     api_workers = 2
+    api_paste_config = /var/lib/openstack/etc/neutron/api-paste.ini
     wsgi_keep_alive = false
     wsgi_default_pool_size = 2
     rpc_workers = 0
@@ -1393,7 +1393,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-conf-6595e2cee422
+  name: neutron-conf-1179f044ef32
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-job-config
@@ -1436,8 +1436,8 @@ data:
     service_plugins = ovn-router,qos,trunk,segments,port_forwarding,log
     bind_host = 0.0.0.0
     bind_port = 9696
-    api_paste_config = /var/lib/openstack/etc/neutron/api-paste.ini
     api_workers = 2
+    api_paste_config = /var/lib/openstack/etc/neutron/api-paste.ini
     wsgi_keep_alive = false
     wsgi_default_pool_size = 2
     rpc_workers = 0
@@ -1878,7 +1878,7 @@ metadata:
   name: neutron-ovn-repair-programs-61795b5132f2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-d687bcc0bc54
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-a2503975ddde
 apiVersion: v1
 data:
   administrator.py: |
@@ -1960,7 +1960,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -1983,6 +1986,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -1992,6 +1996,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -2023,6 +2028,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -2048,6 +2060,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -2148,7 +2162,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-programs-d687bcc0bc54
+  name: neutron-register-programs-a2503975ddde
   namespace: openstack
 ---
 # kubernetes:core/v1:Service neutron-chart/Service/openstack/neutron-api
@@ -2308,6 +2322,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: neutron
       app.kubernetes.io/name: neutron
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy neutron-chart/NetworkPolicy/openstack/neutron-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: neutron
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

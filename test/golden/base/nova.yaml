@@ -539,7 +539,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-51f4d3c3d86a
+                  name: nova-compute-programs-9b6ac2ac25f4
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -556,7 +556,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-server-files-py-afed2dc32f72
+                  name: nova-server-files-py-dd01711dea33
         - hostPath:
             path: /var/lib/nova/instances
             type: DirectoryOrCreate
@@ -658,6 +658,9 @@ spec:
             - mountPath: /node-certificates
               name: certificates
               readOnly: true
+            - mountPath: /console-certificates
+              name: console-certificates
+              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
@@ -725,6 +728,9 @@ spec:
             - mountPath: /node-certificates
               name: certificates
               readOnly: true
+            - mountPath: /console-certificates
+              name: console-certificates
+              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
@@ -787,6 +793,9 @@ spec:
             - mountPath: /node-certificates
               name: certificates
               readOnly: true
+            - mountPath: /console-certificates
+              name: console-certificates
+              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
@@ -841,6 +850,17 @@ spec:
           secret:
             defaultMode: 288
             secretName: nova-node-certificates
+        - name: console-certificates
+          secret:
+            defaultMode: 288
+            items:
+              - key: vnc.key
+                path: vnc.key
+              - key: vnc.crt
+                path: vnc.crt
+              - key: vnc-ca.crt
+                path: vnc-ca.crt
+            secretName: nova-node-certificates
         - hostPath:
             path: /dev
             type: DirectoryOrCreate
@@ -873,7 +893,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-libvirt-programs-ab39f3f3a8de
+                  name: nova-libvirt-programs-7640a4d2234d
         - hostPath:
             path: /var/lib/libvirt/etc/secrets
             type: DirectoryOrCreate
@@ -1498,7 +1518,6 @@ spec:
     metadata:
       annotations:
         genestack.io/secret-nova-database: [unknown]
-        genestack.io/secret-nova-keystone: [unknown]
         genestack.io/secret-nova-queue: [unknown]
       labels:
         app.kubernetes.io/component: novncproxy
@@ -1526,41 +1545,16 @@ spec:
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
               value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
-            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
-            - name: OS_SERVICE_USER__PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
-            - name: OS_PLACEMENT__PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
-            - name: OS_NEUTRON__PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
-            - name: OS_CINDER__PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
-            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
-            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: nova-keystone
+            - name: OS_VNC__AUTH_SCHEMES
+              value: vencrypt,none
+            - name: OS_VNC__VENCRYPT_CLIENT_KEY
+              value: /console-certificates/vnc.key
+            - name: OS_VNC__VENCRYPT_CLIENT_CERT
+              value: /console-certificates/vnc.crt
+            - name: OS_VNC__VENCRYPT_CA_CERTS
+              value: /console-certificates/vnc-ca.crt
+            - name: OS_CACHE__ENABLED
+              value: "false"
           image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -1609,6 +1603,9 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /console-certificates
+              name: console-certificates
               readOnly: true
             - mountPath: /var/lib/nova
               name: state
@@ -1663,6 +1660,17 @@ spec:
             sources:
               - configMap:
                   name: nova-conf-93d5c00c3d13
+        - name: console-certificates
+          secret:
+            defaultMode: 288
+            items:
+              - key: vnc.key
+                path: vnc.key
+              - key: vnc.crt
+                path: vnc.crt
+              - key: vnc-ca.crt
+                path: vnc-ca.crt
+            secretName: nova-node-certificates
         - emptyDir: {}
           name: state
 ---
@@ -1770,6 +1778,10 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
+            - name: OS_DATABASE__SLAVE_CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/nova?charset=utf8mb4
+            - name: OS_DATABASE__MYSQL_WSREP_SYNC_WAIT
+              value: "1"
           image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -1923,6 +1935,10 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
+            - name: OS_DATABASE__SLAVE_CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/nova?charset=utf8mb4
+            - name: OS_DATABASE__MYSQL_WSREP_SYNC_WAIT
+              value: "1"
           image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           name: placement
@@ -4240,7 +4256,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-node-certificates-7ffb9f455e1f
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-node-certificates-c2dbfa92a6b9
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4252,7 +4268,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-node-certificates-7ffb9f455e1f
+  name: nova-node-certificates-c2dbfa92a6b9
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4279,6 +4295,7 @@ spec:
             - nova-node-certificates
             - libvirt
             - qemu
+            - vnc
           env:
             - name: CLUSTER_DOMAIN
               value: cluster.local
@@ -4342,7 +4359,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-node-certificates-programs-67b3144778a3
+                  name: nova-node-certificates-programs-fd84c98f4acf
         - emptyDir: {}
           name: state
 ---
@@ -4596,7 +4613,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-8555b69bc4bf
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-538823058cbd
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4608,7 +4625,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-8555b69bc4bf
+  name: nova-register-538823058cbd
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4758,7 +4775,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-register-programs-8a4dd0325c9d
+                  name: nova-register-programs-f91b7a978ec9
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-e3b0c44298fc
 apiVersion: v1
@@ -5019,7 +5036,7 @@ metadata:
   name: nova-compute-conf-27c1cfe6afb2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-51f4d3c3d86a
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-9b6ac2ac25f4
 apiVersion: v1
 data:
   connected.py: |
@@ -5156,7 +5173,7 @@ data:
     from typing import BinaryIO
 
     FOLDER = "/var/lib/nova/instances"
-    IDENTITY = "/node-certificates/libvirt"
+    IDENTITY = os.environ.get("LIBVIRT_IDENTITY", "/node-certificates/libvirt")
     # Beside that of libvirtd for TLS.
     PORT = 16515
     BLOCK = 2**20
@@ -5306,7 +5323,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-51f4d3c3d86a
+  name: nova-compute-programs-9b6ac2ac25f4
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-93d5c00c3d13
@@ -5849,7 +5866,7 @@ metadata:
   name: nova-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-ab39f3f3a8de
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-7640a4d2234d
 apiVersion: v1
 data:
   libvirt-state.sh: |
@@ -5910,17 +5927,18 @@ data:
       (umask 077 && sed -n 's/^[[:space:]]*key[[:space:]]*=[[:space:]]*//p' "$2" >"/etc/libvirt/secrets/$1.base64")
     }
 
-    # Nodes hand servers over to each other. Their libvirtds know each other by one certificate; QEMU, whose servers may be anyone's,
+    # Nodes hand servers over to each other. Their libvirtds know each other by a certificate; QEMU, whose servers may be anyone's,
     # has another one, in a folder of the node's: servers outlive the files of the pod that started them.
     trust_nodes() {
+      identity=${LIBVIRT_IDENTITY:-/node-certificates/libvirt}
       [ -z "${MIGRATION_NETWORK:-}" ] ||
         NODE_IP=$(sh "${0%/*}/node-address.sh" "$MIGRATION_NETWORK" genestack:nova.migrationNetwork)
       mkdir -p /etc/pki/CA /etc/pki/libvirt/private /var/lib/libvirt/migration
-      install -m 0444 /node-certificates/libvirt-ca.crt /etc/pki/CA/cacert.pem
+      install -m 0444 "$identity-ca.crt" /etc/pki/CA/cacert.pem
       install -m 0444 /node-certificates/qemu-ca.crt /var/lib/libvirt/migration/ca-cert.pem
       for role in server client; do
-        install -m 0444 /node-certificates/libvirt.crt "/etc/pki/libvirt/${role}cert.pem"
-        install -m 0400 /node-certificates/libvirt.key "/etc/pki/libvirt/private/${role}key.pem"
+        install -m 0444 "$identity.crt" "/etc/pki/libvirt/${role}cert.pem"
+        install -m 0400 "$identity.key" "/etc/pki/libvirt/private/${role}key.pem"
         install -m 0444 /node-certificates/qemu.crt "/var/lib/libvirt/migration/$role-cert.pem"
         install -m 0400 -o libvirt-qemu /node-certificates/qemu.key "/var/lib/libvirt/migration/$role-key.pem"
       done
@@ -5934,6 +5952,20 @@ data:
       cat >>/etc/libvirt/libvirtd.conf <<CONF
     listen_addr = "$NODE_IP"
     host_uuid = "$(cat /var/lib/libvirt/host-uuid)"
+    CONF
+    }
+
+    # VeNCrypt: a console accepts only TLS, with the console proxy's certificate. Running instances keep what they started with.
+    protect_consoles() {
+      folder=/var/lib/libvirt/console
+      mkdir -p "$folder"
+      install -m 0444 /console-certificates/vnc-ca.crt "$folder/ca-cert.pem"
+      install -m 0444 /console-certificates/vnc.crt "$folder/server-cert.pem"
+      install -m 0400 -o libvirt-qemu /console-certificates/vnc.key "$folder/server-key.pem"
+      cat >>/etc/libvirt/qemu.conf <<CONF
+    vnc_tls = 1
+    vnc_tls_x509_cert_dir = "$folder"
+    vnc_tls_x509_verify = 1
     CONF
     }
 
@@ -5978,6 +6010,7 @@ data:
     log_outputs = "3:stderr"
     CONF
       [ ! -d /node-certificates ] || trust_nodes
+      [ ! -d /console-certificates ] || protect_consoles
       for keyring in /ceph-keys/*/keyring; do
         [ ! -f "$keyring" ] || ceph_secret "$(basename "$(dirname "$keyring")")" "$keyring"
       done
@@ -6031,13 +6064,15 @@ data:
 immutable: true
 kind: ConfigMap
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/component: configuration
     app.kubernetes.io/instance: nova
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-libvirt-programs-ab39f3f3a8de
+  name: nova-libvirt-programs-7640a4d2234d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2
@@ -6071,7 +6106,7 @@ metadata:
   name: nova-mount-cbe540bb3ab2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-node-certificates-programs-67b3144778a3
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-node-certificates-programs-fd84c98f4acf
 apiVersion: v1
 data:
   certificates.py: |
@@ -6267,16 +6302,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -6307,10 +6343,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-node-certificates-programs-67b3144778a3
+  name: nova-node-certificates-programs-fd84c98f4acf
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-8a4dd0325c9d
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-f91b7a978ec9
 apiVersion: v1
 data:
   administrator.py: |
@@ -6392,7 +6428,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -6415,6 +6454,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -6424,6 +6464,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -6455,6 +6496,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -6480,6 +6528,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -6580,7 +6630,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-programs-8a4dd0325c9d
+  name: nova-register-programs-f91b7a978ec9
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scheduler-conf-84fc0f6a9913
@@ -6621,7 +6671,7 @@ metadata:
   name: nova-scp-a14437cee013
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-server-files-py-afed2dc32f72
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-server-files-py-dd01711dea33
 apiVersion: v1
 data:
   server_files.py: |
@@ -6649,7 +6699,7 @@ data:
     from typing import BinaryIO
 
     FOLDER = "/var/lib/nova/instances"
-    IDENTITY = "/node-certificates/libvirt"
+    IDENTITY = os.environ.get("LIBVIRT_IDENTITY", "/node-certificates/libvirt")
     # Beside that of libvirtd for TLS.
     PORT = 16515
     BLOCK = 2**20
@@ -6799,7 +6849,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-server-files-py-afed2dc32f72
+  name: nova-server-files-py-dd01711dea33
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-service-clean-programs-9cba104e0bce
@@ -7066,6 +7116,13 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
+        - port: 3307
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
         - port: 5672
           protocol: TCP
       to:
@@ -7183,6 +7240,48 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: nova
       app.kubernetes.io/name: nova
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+                  - metadata
+                  - conductor
+                  - scheduler
+                  - compute
+                  - api-db-sync
+                  - cells
+                  - db-sync
+                  - node-certificates
+                  - online-migrations
+                  - discover-hosts
+                  - flavors
+                  - archive
+                  - service-clean
+            matchLabels:
+              app.kubernetes.io/name: nova
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

@@ -459,7 +459,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-register-9ae11866bea8
+# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-register-d3e0cc7b7b07
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -471,7 +471,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-register-9ae11866bea8
+  name: placement-register-d3e0cc7b7b07
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -621,7 +621,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: placement-register-programs-b9f3eb4f520c
+                  name: placement-register-programs-03b6f690bd98
 ---
 # kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-4d22c3f427f8
 apiVersion: v1
@@ -867,7 +867,7 @@ metadata:
   name: placement-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-register-programs-b9f3eb4f520c
+# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-register-programs-03b6f690bd98
 apiVersion: v1
 data:
   administrator.py: |
@@ -949,7 +949,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -972,6 +975,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -981,6 +985,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -1012,6 +1017,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -1037,6 +1049,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -1110,8 +1124,10 @@ data:
           "name": "placement",
           "password": "PLACEMENT_PASSWORD",
           "roles": [
-            "admin",
             "service"
+          ],
+          "revoked_roles": [
+            "admin"
           ],
           "project": "service"
         }
@@ -1137,7 +1153,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-register-programs-b9f3eb4f520c
+  name: placement-register-programs-03b6f690bd98
   namespace: openstack
 ---
 # kubernetes:core/v1:Service placement-chart/Service/openstack/placement-api
@@ -1255,6 +1271,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: placement
       app.kubernetes.io/name: placement
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy placement-chart/NetworkPolicy/openstack/placement-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: placement
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: placement
+    app.kubernetes.io/part-of: genestack
+  name: placement-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: placement
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

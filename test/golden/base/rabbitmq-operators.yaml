@@ -122,6 +122,8 @@ spec:
               value: "false"
             - name: CONNECT_USING_PLAIN_HTTP
               value: "true"
+            - name: OPERATOR_SCOPE_NAMESPACE
+              value: openstack
           image: ghcr.io/rabbitmq/messaging-topology-operator:1.20.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -226,6 +228,8 @@ spec:
                   fieldPath: metadata.namespace
             - name: ENABLE_WEBHOOKS
               value: "false"
+            - name: OPERATOR_SCOPE_NAMESPACE
+              value: openstack
           image: ghcr.io/rabbitmq/cluster-operator:2.22.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -625,46 +629,6 @@ rules:
       - update
       - watch
 ---
-# kubernetes:rbac.authorization.k8s.io/v1:ClusterRoleBinding rabbitmq-operators-chart/ClusterRoleBinding/messaging-topology-operator
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  labels:
-    app.kubernetes.io/component: operator
-    app.kubernetes.io/instance: rabbitmq-operators
-    app.kubernetes.io/managed-by: pulumi
-    app.kubernetes.io/name: messaging-topology-operator
-    app.kubernetes.io/part-of: genestack
-  name: messaging-topology-operator
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: ClusterRole
-  name: messaging-topology-operator
-subjects:
-  - kind: ServiceAccount
-    name: messaging-topology-operator
-    namespace: operators
----
-# kubernetes:rbac.authorization.k8s.io/v1:ClusterRoleBinding rabbitmq-operators-chart/ClusterRoleBinding/rabbitmq-cluster-operator
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  labels:
-    app.kubernetes.io/component: operator
-    app.kubernetes.io/instance: rabbitmq-operators
-    app.kubernetes.io/managed-by: pulumi
-    app.kubernetes.io/name: rabbitmq-cluster-operator
-    app.kubernetes.io/part-of: genestack
-  name: rabbitmq-cluster-operator
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: ClusterRole
-  name: rabbitmq-cluster-operator
-subjects:
-  - kind: ServiceAccount
-    name: rabbitmq-cluster-operator
-    namespace: operators
----
 # kubernetes:rbac.authorization.k8s.io/v1:Role rabbitmq-operators-chart/Role/operators/messaging-topology-operator-leader-election
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -744,6 +708,48 @@ rules:
     verbs:
       - create
       - patch
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding rabbitmq-operators-chart/RoleBinding/openstack/messaging-topology-operator
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/instance: rabbitmq-operators
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: messaging-topology-operator
+    app.kubernetes.io/part-of: genestack
+  name: messaging-topology-operator
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: messaging-topology-operator
+subjects:
+  - kind: ServiceAccount
+    name: messaging-topology-operator
+    namespace: operators
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding rabbitmq-operators-chart/RoleBinding/openstack/rabbitmq-cluster-operator
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/instance: rabbitmq-operators
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: rabbitmq-cluster-operator
+    app.kubernetes.io/part-of: genestack
+  name: rabbitmq-cluster-operator
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: rabbitmq-cluster-operator
+subjects:
+  - kind: ServiceAccount
+    name: rabbitmq-cluster-operator
+    namespace: operators
 ---
 # kubernetes:rbac.authorization.k8s.io/v1:RoleBinding rabbitmq-operators-chart/RoleBinding/operators/messaging-topology-operator-leader-election
 apiVersion: rbac.authorization.k8s.io/v1
