@@ -5472,6 +5472,36 @@ spec:
   policyTypes:
     - Egress
 ---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy backups-chart/NetworkPolicy/openstack/backup-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: backup
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: backup
+    app.kubernetes.io/part-of: genestack
+  name: backup-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - restore
+                  - direct-restore
+            matchLabels:
+              app.kubernetes.io/name: backup
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
+  policyTypes:
+    - Ingress
+---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy backups-chart/NetworkPolicy/openstack/backup-direct-restore-kubernetes
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -955,7 +955,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-register-759c22e43365
+# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-register-cf36c249e0d4
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -967,7 +967,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-register-759c22e43365
+  name: blazar-register-cf36c249e0d4
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1117,7 +1117,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-register-programs-01a883f1fc03
+                  name: blazar-register-programs-ef83596ff80a
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-60a9035a702e
 apiVersion: v1
@@ -1647,7 +1647,7 @@ metadata:
   name: blazar-pool-programs-906465e31596
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-register-programs-01a883f1fc03
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-register-programs-ef83596ff80a
 apiVersion: v1
 data:
   administrator.py: |
@@ -1729,7 +1729,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -1752,6 +1755,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -1761,6 +1765,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -1792,6 +1797,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -1817,6 +1829,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -1917,7 +1931,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-register-programs-01a883f1fc03
+  name: blazar-register-programs-ef83596ff80a
   namespace: openstack
 ---
 # kubernetes:core/v1:Service blazar-chart/Service/openstack/blazar-api
@@ -2070,6 +2084,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: blazar
       app.kubernetes.io/name: blazar
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy blazar-chart/NetworkPolicy/openstack/blazar-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: blazar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: blazar
+    app.kubernetes.io/part-of: genestack
+  name: blazar-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: blazar
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

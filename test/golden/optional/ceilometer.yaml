@@ -580,7 +580,7 @@ spec:
     kind: Deployment
     name: ceilometer-notification
 ---
-# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-register-622fe1886e27
+# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-register-4a7171f0cf9a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -592,7 +592,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-register-622fe1886e27
+  name: ceilometer-register-4a7171f0cf9a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -742,7 +742,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-register-programs-5f767d8c73b2
+                  name: ceilometer-register-programs-f7a11227715d
 ---
 # kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-resources-75e6a1d67ec8
 apiVersion: batch/v1
@@ -1493,7 +1493,7 @@ metadata:
   name: ceilometer-polling-yaml-592d3de2a2ec
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-register-programs-5f767d8c73b2
+# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-register-programs-f7a11227715d
 apiVersion: v1
 data:
   administrator.py: |
@@ -1575,7 +1575,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -1598,6 +1601,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -1607,6 +1611,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -1638,6 +1643,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -1663,6 +1675,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -1752,7 +1766,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-register-programs-5f767d8c73b2
+  name: ceilometer-register-programs-f7a11227715d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-resources-py-70bfc3dddbde

@@ -724,7 +724,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-register-bdb82e538bf2
+# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-register-28a265c7f65c
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -736,7 +736,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-register-bdb82e538bf2
+  name: cloudkitty-register-28a265c7f65c
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -886,7 +886,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-register-programs-c32cf8f9cd13
+                  name: cloudkitty-register-programs-3c5bda223dd7
 ---
 # kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-storage-init-e171c67454c8
 apiVersion: batch/v1
@@ -1693,7 +1693,7 @@ metadata:
   name: cloudkitty-processor-programs-3a7560518def
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-register-programs-c32cf8f9cd13
+# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-register-programs-3c5bda223dd7
 apiVersion: v1
 data:
   administrator.py: |
@@ -1775,7 +1775,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -1798,6 +1801,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -1807,6 +1811,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -1838,6 +1843,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -1863,6 +1875,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -1963,7 +1977,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-register-programs-c32cf8f9cd13
+  name: cloudkitty-register-programs-3c5bda223dd7
   namespace: openstack
 ---
 # kubernetes:core/v1:Service cloudkitty-chart/Service/openstack/cloudkitty-api
@@ -2102,6 +2116,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: cloudkitty
       app.kubernetes.io/name: cloudkitty
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy cloudkitty-chart/NetworkPolicy/openstack/cloudkitty-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: cloudkitty
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cloudkitty
+    app.kubernetes.io/part-of: genestack
+  name: cloudkitty-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: cloudkitty
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

@@ -1441,7 +1441,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-register-b15170788a14
+# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-register-139b2dc3c67d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1453,7 +1453,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-register-b15170788a14
+  name: designate-register-139b2dc3c67d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1603,7 +1603,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-register-programs-885f71ef4c18
+                  name: designate-register-programs-a6025ecc1834
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-4d22c3f427f8
 apiVersion: v1
@@ -2338,7 +2338,7 @@ metadata:
   name: designate-producer-programs-b0d7df6cf21d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-register-programs-885f71ef4c18
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-register-programs-a6025ecc1834
 apiVersion: v1
 data:
   administrator.py: |
@@ -2420,7 +2420,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -2443,6 +2446,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -2452,6 +2456,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -2483,6 +2488,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -2508,6 +2520,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -2581,8 +2595,10 @@ data:
           "name": "designate",
           "password": "DESIGNATE_PASSWORD",
           "roles": [
-            "admin",
             "service"
+          ],
+          "revoked_roles": [
+            "admin"
           ],
           "project": "service"
         }
@@ -2608,7 +2624,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-register-programs-885f71ef4c18
+  name: designate-register-programs-a6025ecc1834
   namespace: openstack
 ---
 # kubernetes:core/v1:Service designate-chart/Service/openstack/designate-api
@@ -2907,6 +2923,36 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: designate
       app.kubernetes.io/name: designate
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy designate-chart/NetworkPolicy/openstack/designate-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+                  - mdns
+            matchLabels:
+              app.kubernetes.io/name: designate
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

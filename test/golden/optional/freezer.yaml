@@ -471,7 +471,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job freezer-chart/Job/openstack/freezer-register-a04340e86357
+# kubernetes:batch/v1:Job freezer-chart/Job/openstack/freezer-register-479102f90373
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -483,7 +483,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-register-a04340e86357
+  name: freezer-register-479102f90373
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -633,7 +633,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-register-programs-4d3ffad51d5c
+                  name: freezer-register-programs-9cd27065a4f1
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-conf-722613035d14
 apiVersion: v1
@@ -937,7 +937,7 @@ metadata:
   name: freezer-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-register-programs-4d3ffad51d5c
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-register-programs-9cd27065a4f1
 apiVersion: v1
 data:
   administrator.py: |
@@ -1019,7 +1019,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -1042,6 +1045,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -1051,6 +1055,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -1082,6 +1087,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -1107,6 +1119,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -1180,8 +1194,10 @@ data:
           "name": "freezer",
           "password": "FREEZER_PASSWORD",
           "roles": [
-            "admin",
             "service"
+          ],
+          "revoked_roles": [
+            "admin"
           ],
           "project": "service"
         }
@@ -1207,7 +1223,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-register-programs-4d3ffad51d5c
+  name: freezer-register-programs-9cd27065a4f1
   namespace: openstack
 ---
 # kubernetes:core/v1:Service freezer-chart/Service/openstack/freezer-api
@@ -1325,6 +1341,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: freezer
       app.kubernetes.io/name: freezer
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy freezer-chart/NetworkPolicy/openstack/freezer-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: freezer
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: freezer
+    app.kubernetes.io/part-of: genestack
+  name: freezer-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: freezer
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

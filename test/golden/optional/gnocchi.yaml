@@ -688,7 +688,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-register-bc32b6a1039a
+# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-register-749266e72b56
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -700,7 +700,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-register-bc32b6a1039a
+  name: gnocchi-register-749266e72b56
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -850,7 +850,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-register-programs-e7d2f6bf2335
+                  name: gnocchi-register-programs-9a506382a61d
 ---
 # kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-store-upgrade-5e3a7ab41030
 apiVersion: batch/v1
@@ -1389,7 +1389,7 @@ metadata:
   name: gnocchi-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-register-programs-e7d2f6bf2335
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-register-programs-9a506382a61d
 apiVersion: v1
 data:
   administrator.py: |
@@ -1471,7 +1471,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -1494,6 +1497,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -1503,6 +1507,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -1534,6 +1539,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -1559,6 +1571,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -1632,8 +1646,10 @@ data:
           "name": "gnocchi",
           "password": "GNOCCHI_PASSWORD",
           "roles": [
-            "admin",
             "service"
+          ],
+          "revoked_roles": [
+            "admin"
           ],
           "project": "service"
         }
@@ -1659,7 +1675,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-register-programs-e7d2f6bf2335
+  name: gnocchi-register-programs-9a506382a61d
   namespace: openstack
 ---
 # kubernetes:core/v1:PersistentVolumeClaim gnocchi-chart/PersistentVolumeClaim/openstack/gnocchi-measures
@@ -1799,6 +1815,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: gnocchi
       app.kubernetes.io/name: gnocchi
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy gnocchi-chart/NetworkPolicy/openstack/gnocchi-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: gnocchi
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: gnocchi
+    app.kubernetes.io/part-of: genestack
+  name: gnocchi-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: gnocchi
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

@@ -1158,7 +1158,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-register-d256085f66b0
+# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-register-f5732b0c0f4a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1170,7 +1170,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-register-d256085f66b0
+  name: ironic-register-f5732b0c0f4a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1320,7 +1320,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-register-programs-9cb870c7ec4b
+                  name: ironic-register-programs-85f6c84c4b52
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-1a21435be0e4
 apiVersion: v1
@@ -1860,7 +1860,7 @@ metadata:
   name: ironic-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-register-programs-9cb870c7ec4b
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-register-programs-85f6c84c4b52
 apiVersion: v1
 data:
   administrator.py: |
@@ -1942,7 +1942,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -1965,6 +1968,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -1974,6 +1978,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -2005,6 +2010,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -2030,6 +2042,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -2130,7 +2144,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-register-programs-9cb870c7ec4b
+  name: ironic-register-programs-85f6c84c4b52
   namespace: openstack
 ---
 # kubernetes:core/v1:Service ironic-chart/Service/openstack/ironic-api
@@ -2290,6 +2304,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: ironic
       app.kubernetes.io/name: ironic
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy ironic-chart/NetworkPolicy/openstack/ironic-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: ironic
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: ironic
+    app.kubernetes.io/part-of: genestack
+  name: ironic-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: ironic
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

@@ -706,7 +706,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-register-13799557594e
+# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-register-cf7466de5121
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -718,7 +718,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-register-13799557594e
+  name: magnum-register-cf7466de5121
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -879,7 +879,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-register-programs-f62bd50e7c06
+                  name: magnum-register-programs-b1905ed93677
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-60a9035a702e
 apiVersion: v1
@@ -1492,7 +1492,7 @@ metadata:
   name: magnum-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-register-programs-f62bd50e7c06
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-register-programs-b1905ed93677
 apiVersion: v1
 data:
   administrator.py: |
@@ -1574,7 +1574,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -1597,6 +1600,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -1606,6 +1610,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -1637,6 +1642,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -1662,6 +1674,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -1770,7 +1784,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-register-programs-f62bd50e7c06
+  name: magnum-register-programs-b1905ed93677
   namespace: openstack
 ---
 # kubernetes:core/v1:Service magnum-chart/Service/openstack/magnum-api
@@ -1957,6 +1971,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: magnum
       app.kubernetes.io/name: magnum
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy magnum-chart/NetworkPolicy/openstack/magnum-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: magnum
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: magnum
+    app.kubernetes.io/part-of: genestack
+  name: magnum-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: magnum
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

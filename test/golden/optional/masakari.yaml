@@ -646,7 +646,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-hostmonitor-programs-b9f94491afe6
+                  name: masakari-hostmonitor-programs-abe26785ae01
         - emptyDir: {}
           name: state
 ---
@@ -1075,7 +1075,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-register-4d69a5612038
+# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-register-dbf3c8cbf4c8
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1087,7 +1087,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-register-4d69a5612038
+  name: masakari-register-dbf3c8cbf4c8
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1248,7 +1248,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-register-programs-8843eb6087ec
+                  name: masakari-register-programs-0bf55f202ac0
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-4d22c3f427f8
 apiVersion: v1
@@ -1560,7 +1560,7 @@ metadata:
   name: masakari-connected-py-3b29902a4fbc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-b9f94491afe6
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-abe26785ae01
 apiVersion: v1
 data:
   kubernetes_api.py: |
@@ -1586,16 +1586,17 @@ data:
         return pathlib.Path(ACCOUNT, name).read_text()
 
 
-    def call(path: str, patch: dict[str, typing.Any] | None = None) -> typing.Any:
-        """Reads what is at a path, or changes it."""
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
         host = os.environ["KUBERNETES_SERVICE_HOST"]
         if ":" in host:
             host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
         request = urllib.request.Request(
             f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
             data=None if patch is None else json.dumps(patch).encode(),
-            method="GET" if patch is None else "PATCH",
-            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": "application/merge-patch+json"},
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
         )
         context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
         return send(request, context)
@@ -1771,7 +1772,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-hostmonitor-programs-b9f94491afe6
+  name: masakari-hostmonitor-programs-abe26785ae01
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-job-config
@@ -1906,7 +1907,7 @@ metadata:
   name: masakari-policy-yaml-581820935145
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-register-programs-8843eb6087ec
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-register-programs-0bf55f202ac0
 apiVersion: v1
 data:
   administrator.py: |
@@ -1988,7 +1989,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -2011,6 +2015,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -2020,6 +2025,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -2051,6 +2057,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -2076,6 +2089,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -2186,7 +2201,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-register-programs-8843eb6087ec
+  name: masakari-register-programs-0bf55f202ac0
   namespace: openstack
 ---
 # kubernetes:core/v1:Service masakari-chart/Service/openstack/masakari-api
@@ -2339,6 +2354,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: masakari
       app.kubernetes.io/name: masakari
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy masakari-chart/NetworkPolicy/openstack/masakari-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: masakari
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---

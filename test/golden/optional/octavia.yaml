@@ -775,7 +775,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job octavia-chart/Job/openstack/octavia-register-b75aaf09529f
+# kubernetes:batch/v1:Job octavia-chart/Job/openstack/octavia-register-e091e45010cb
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -787,7 +787,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-register-b75aaf09529f
+  name: octavia-register-e091e45010cb
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -937,7 +937,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-register-programs-09875206c8db
+                  name: octavia-register-programs-6f711738ed79
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-8adf20434275
 apiVersion: v1
@@ -1392,7 +1392,7 @@ metadata:
   name: octavia-policy-yaml-36f8e7e749ea
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-register-programs-09875206c8db
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-register-programs-6f711738ed79
 apiVersion: v1
 data:
   administrator.py: |
@@ -1474,7 +1474,10 @@ data:
             self.patch(f"/{kind}s/{one['id']}", {kind: values})
 
         def delete(self, kind: str, one: Entity) -> None:
-            self._api.delete(f"/{kind}s/{one['id']}")
+            self.remove(f"/{kind}s/{one['id']}")
+
+        def remove(self, path: str) -> None:
+            self._api.delete(path)
 
         def get(self, path: str) -> Any:
             """What is there, or None."""
@@ -1497,6 +1500,7 @@ data:
     Usage: register.py FILE, see registration.ts; AUTH_URL, ADMIN_PASSWORD and the users' passwords in the environment.
     """
 
+    import contextlib
     import json
     import os
     import sys
@@ -1506,6 +1510,7 @@ data:
     import keystoneauth1.session
 
     from administrator import connect, log
+    from identity import Identity
 
 
     def password_works(user, scope, password):
@@ -1537,6 +1542,13 @@ data:
         identity.put(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
 
 
+    def revoke(identity: Identity, place: str, user: dict, role: str) -> None:
+        """Removes a direct assignment. One through a group stays."""
+        with contextlib.suppress(keystoneauth1.exceptions.NotFound):
+            identity.remove(f"{place}/users/{user['id']}/roles/{ensure(identity, 'role', role)['id']}")
+            log(f"revoked role {role} from user {user['name']}")
+
+
     def ensure_options(identity, user, options):
         """A user that works, and is exempt from rules that would lock it out; one that is locked out is let in again."""
         if not user["enabled"] or not options.items() <= user["options"].items():
@@ -1562,6 +1574,8 @@ data:
         user = ensure(identity, "user", name, dict(password=password, **home), domain_id=domain["id"])
         for role in wanted["roles"]:
             assign(identity, place, user, role)
+        for role in wanted.get("revoked_roles", []):
+            revoke(identity, place, user, role)
         for role in wanted.get("system_roles", []):
             assign(identity, "/system", user, role)
         # Before the password is tried, which may have expired, and before it is set, which would make it expire.
@@ -1662,7 +1676,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-register-programs-09875206c8db
+  name: octavia-register-programs-6f711738ed79
   namespace: openstack
 ---
 # kubernetes:core/v1:Service octavia-chart/Service/openstack/octavia-api
@@ -1801,6 +1815,35 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: octavia
       app.kubernetes.io/name: octavia
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy octavia-chart/NetworkPolicy/openstack/octavia-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: cache
+    app.kubernetes.io/instance: octavia
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: octavia
+    app.kubernetes.io/part-of: genestack
+  name: octavia-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+            matchLabels:
+              app.kubernetes.io/name: octavia
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
     - Ingress
 ---
