@@ -69,7 +69,7 @@ export class Cache extends pulumi.ComponentResource {
         values: {
           ...{ image: args.image, replicas: args.replicas, memory: args.memory },
           priorityClassName: args.priorityClassName ?? "",
-          restricted: args.restricted ?? false,
+          ...(args.restricted ? { restricted: true } : {}),
           ...(args.proxyImage ? { proxyImage: args.proxyImage } : {}),
           ...(args.tls ? { tls: { ...args.tls } } : {}),
         },

@@ -134,7 +134,9 @@ test("A mirror has a published image with its digest, for all architectures", as
   mkdirSync(config, { recursive: true });
   writeFileSync(
     join(config, "registries.conf"),
-    `[[registry]]\nprefix = "quay.io"\nlocation = "${registry.host}"\ninsecure = true\n`,
+    ["quay.io", "ghcr.io"]
+      .map((host) => `[[registry]]\nprefix = "${host}"\nlocation = "${registry.host}"\ninsecure = true\n`)
+      .join(""),
   );
   process.env.HOME = folder;
   const { out, err } = await genestack("images", "mirror", cloud);
@@ -149,7 +151,7 @@ test("A mirror has a published image with its digest, for all architectures", as
 });
 
 test("A Skyline release that can also be built is mirrored, unless it has been pushed", async () => {
-  const digest = await publish(publishedAs("skyline:2025.1")!.replace("quay.io/", ""), ["amd64"]);
+  const digest = await publish(publishedAs("skyline:2025.1")!.replace("ghcr.io/", ""), ["amd64"]);
   writeFileSync(process.env.GENESTACK_OVERLAY!, 'config:\n  genestack:skyline: { release: "2025.1" }\n');
   const mirrored = async () => {
     await genestack("images", "mirror", cloud);

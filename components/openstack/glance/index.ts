@@ -9,7 +9,7 @@ import {
   type Groups,
   mergeConfiguration,
 } from "../../service/configuration";
-import type { Claim, ServiceDescription } from "../../service/description";
+import { type Claim, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { keyManager, keyManagerClient } from "../../service/key-manager";
 import { environment, noClients, portBehindProxy } from "../../service/program";
@@ -64,7 +64,26 @@ const userOptions = ({
 const manage = `${environment}/bin/glance-manage`;
 const port = endpoints.api.port;
 
+/** Most requests are uploads and downloads, which need the database only at their start and end. */
+const requestsPerWorker = 64;
+
+/** Until 2026.1. Under uWSGI, older releases break chunked uploads, snapshots among them. */
+const standalone: Workload = {
+  command: () => [`${environment}/bin/glance-api`, "--config-file", "/etc/glance/glance-api.conf"],
+  port,
+  portOption: "bind_port",
+};
+
+/** A transfer may take hours, and its client may pause. */
+const underUwsgi = wsgi("glance.wsgi.api:application=", { port, threads: requestsPerWorker }, [
+  "--set=reads-chunks=true",
+  "--harakiri=0",
+  "--socket-timeout=900",
+  "--chunked-input-timeout=900",
+]);
+
 export function glance({
+  release = "",
   storage,
   stores = usualStores,
   region,
@@ -90,7 +109,9 @@ export function glance({
 > & {
   keystone?: { internalUrl: string };
   internalTls?: object;
+  release?: string;
 }) {
+  const isStandalone = release < "2026.2";
   const options = userOptions({ config: given, unchecked });
   checkLocationsHidden(stores, options, policies);
   const keepsFiles = Object.values(stores).some(({ type }) => type === "file");
@@ -112,12 +133,8 @@ export function glance({
     limits: given?.["glance-api.conf"]?.DEFAULT?.use_keystone_limits,
     workloads: {
       api: {
-        // Not uwsgi, which breaks uploads that do not say their length, snapshots among them.
-        command: () => [`${environment}/bin/glance-api`, "--config-file", "/etc/glance/glance-api.conf"],
-        port,
-        portOption: "bind_port",
-        // Most of them are uploads and downloads, which need the database at their beginning and end only.
-        requests: (workers) => 64 * workers,
+        ...(isStandalone ? standalone : underUwsgi),
+        requests: (workers) => requestsPerWorker * workers,
         health: "/healthcheck",
         stateless: true,
         replicaReads: { glance: "all" },
@@ -158,11 +175,13 @@ export function glance({
     config: config("glance", {
       "glance-api.conf": {
         DEFAULT: {
-          bind_host: "0.0.0.0",
-          bind_port: port,
-          workers,
-          // A pod that ends would close connections just as clients send the next request on them.
-          http_keepalive: false,
+          ...(isStandalone && {
+            bind_host: "0.0.0.0",
+            bind_port: port,
+            workers,
+            // A pod that ends would close connections just as clients send the next request on them.
+            http_keepalive: false,
+          }),
           public_endpoint: publicUrl,
           // As many as other services give to a page. By default 25: the client would ask 80 times for 2,000 images.
           limit_param_default: 1000,

@@ -5,6 +5,7 @@ Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its
 
 Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
        APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+       --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
 """
 
 import importlib
@@ -72,4 +73,6 @@ def with_content_length(api: Application) -> Application:
     return serve
 
 
-application = with_content_length(load(uwsgi.opt["application"].decode()))
+application = load(uwsgi.opt["application"].decode())
+if "reads-chunks" not in uwsgi.opt:
+    application = with_content_length(application)

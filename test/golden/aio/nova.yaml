@@ -1122,7 +1122,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-4d22c3f427f8
+                  name: nova-api-programs-6aa84cfeb14a
         - emptyDir: {}
           name: state
 ---
@@ -1411,7 +1411,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-4d22c3f427f8
+                  name: nova-api-programs-6aa84cfeb14a
         - emptyDir: {}
           name: state
 ---
@@ -4709,7 +4709,7 @@ metadata:
   name: nova-api-conf-e3b0c44298fc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-4d22c3f427f8
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-6aa84cfeb14a
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -4780,6 +4780,7 @@ data:
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
 
     import importlib
@@ -4847,7 +4848,9 @@ data:
         return serve
 
 
-    application = with_content_length(load(uwsgi.opt["application"].decode()))
+    application = load(uwsgi.opt["application"].decode())
+    if "reads-chunks" not in uwsgi.opt:
+        application = with_content_length(application)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -4857,7 +4860,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-4d22c3f427f8
+  name: nova-api-programs-6aa84cfeb14a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a

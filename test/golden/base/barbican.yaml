@@ -242,7 +242,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-api-programs-4d22c3f427f8
+                  name: barbican-api-programs-6aa84cfeb14a
         - emptyDir: {}
           name: state
 ---
@@ -921,7 +921,7 @@ spec:
               - configMap:
                   name: barbican-register-programs-3de41f0071e3
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-4d22c3f427f8
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-6aa84cfeb14a
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -992,6 +992,7 @@ data:
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
 
     import importlib
@@ -1059,7 +1060,9 @@ data:
         return serve
 
 
-    application = with_content_length(load(uwsgi.opt["application"].decode()))
+    application = load(uwsgi.opt["application"].decode())
+    if "reads-chunks" not in uwsgi.opt:
+        application = with_content_length(application)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1069,7 +1072,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-api-programs-4d22c3f427f8
+  name: barbican-api-programs-6aa84cfeb14a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-conf-e7d1c645f0d7

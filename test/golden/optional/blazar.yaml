@@ -253,7 +253,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-api-programs-60a9035a702e
+                  name: blazar-api-programs-7e5006c3789f
         - emptyDir: {}
           name: state
 ---
@@ -1119,7 +1119,7 @@ spec:
               - configMap:
                   name: blazar-register-programs-ef83596ff80a
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-60a9035a702e
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-7e5006c3789f
 apiVersion: v1
 data:
   internal_keystone.py: |
@@ -1224,6 +1224,7 @@ data:
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
 
     import importlib
@@ -1291,7 +1292,9 @@ data:
         return serve
 
 
-    application = with_content_length(load(uwsgi.opt["application"].decode()))
+    application = load(uwsgi.opt["application"].decode())
+    if "reads-chunks" not in uwsgi.opt:
+        application = with_content_length(application)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1301,7 +1304,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-api-programs-60a9035a702e
+  name: blazar-api-programs-7e5006c3789f
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-conf-b3cbf62b59d9

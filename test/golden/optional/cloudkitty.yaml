@@ -258,7 +258,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-api-programs-4d22c3f427f8
+                  name: cloudkitty-api-programs-6aa84cfeb14a
         - emptyDir: {}
           name: state
 ---
@@ -1151,7 +1151,7 @@ metadata:
   name: cloudkitty-api-paste-ini-d61fdc858337
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-api-programs-4d22c3f427f8
+# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-api-programs-6aa84cfeb14a
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1222,6 +1222,7 @@ data:
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
 
     import importlib
@@ -1289,7 +1290,9 @@ data:
         return serve
 
 
-    application = with_content_length(load(uwsgi.opt["application"].decode()))
+    application = load(uwsgi.opt["application"].decode())
+    if "reads-chunks" not in uwsgi.opt:
+        application = with_content_length(application)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1299,7 +1302,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-api-programs-4d22c3f427f8
+  name: cloudkitty-api-programs-6aa84cfeb14a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-conf-7ef6c15bf14d

@@ -294,7 +294,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-api-programs-4d22c3f427f8
+                  name: designate-api-programs-6aa84cfeb14a
         - emptyDir: {}
           name: state
 ---
@@ -1605,7 +1605,7 @@ spec:
               - configMap:
                   name: designate-register-programs-a6025ecc1834
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-4d22c3f427f8
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-6aa84cfeb14a
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1676,6 +1676,7 @@ data:
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
 
     import importlib
@@ -1743,7 +1744,9 @@ data:
         return serve
 
 
-    application = with_content_length(load(uwsgi.opt["application"].decode()))
+    application = load(uwsgi.opt["application"].decode())
+    if "reads-chunks" not in uwsgi.opt:
+        application = with_content_length(application)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1753,7 +1756,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-api-programs-4d22c3f427f8
+  name: designate-api-programs-6aa84cfeb14a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-conf-f284a5ecc5db

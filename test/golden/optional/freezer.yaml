@@ -236,7 +236,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-api-programs-8cb677d025e7
+                  name: freezer-api-programs-aad2e6a89644
         - emptyDir: {}
           name: state
 ---
@@ -686,7 +686,7 @@ metadata:
   name: freezer-api-conf-722613035d14
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-8cb677d025e7
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-aad2e6a89644
 apiVersion: v1
 data:
   freezer_wsgi.py: |
@@ -774,6 +774,7 @@ data:
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
 
     import importlib
@@ -841,7 +842,9 @@ data:
         return serve
 
 
-    application = with_content_length(load(uwsgi.opt["application"].decode()))
+    application = load(uwsgi.opt["application"].decode())
+    if "reads-chunks" not in uwsgi.opt:
+        application = with_content_length(application)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -851,7 +854,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-api-programs-8cb677d025e7
+  name: freezer-api-programs-aad2e6a89644
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-database-py-24e283c27e46

@@ -271,7 +271,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-api-programs-1a21435be0e4
+                  name: ironic-api-programs-f3c58d807df5
         - emptyDir: {}
           name: state
 ---
@@ -1322,7 +1322,7 @@ spec:
               - configMap:
                   name: ironic-register-programs-85f6c84c4b52
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-1a21435be0e4
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-f3c58d807df5
 apiVersion: v1
 data:
   ironic_api.py: |
@@ -1417,6 +1417,7 @@ data:
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
 
     import importlib
@@ -1484,7 +1485,9 @@ data:
         return serve
 
 
-    application = with_content_length(load(uwsgi.opt["application"].decode()))
+    application = load(uwsgi.opt["application"].decode())
+    if "reads-chunks" not in uwsgi.opt:
+        application = with_content_length(application)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1494,7 +1497,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-api-programs-1a21435be0e4
+  name: ironic-api-programs-f3c58d807df5
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-conf-fa409e74f2bf

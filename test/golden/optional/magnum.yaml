@@ -259,7 +259,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-api-programs-60a9035a702e
+                  name: magnum-api-programs-7e5006c3789f
         - emptyDir: {}
           name: state
 ---
@@ -881,7 +881,7 @@ spec:
               - configMap:
                   name: magnum-register-programs-b1905ed93677
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-60a9035a702e
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-7e5006c3789f
 apiVersion: v1
 data:
   internal_keystone.py: |
@@ -986,6 +986,7 @@ data:
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
 
     import importlib
@@ -1053,7 +1054,9 @@ data:
         return serve
 
 
-    application = with_content_length(load(uwsgi.opt["application"].decode()))
+    application = load(uwsgi.opt["application"].decode())
+    if "reads-chunks" not in uwsgi.opt:
+        application = with_content_length(application)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1063,7 +1066,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-api-programs-60a9035a702e
+  name: magnum-api-programs-7e5006c3789f
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conductor-programs-1bffeedb1e7f

@@ -465,7 +465,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-api-programs-4d22c3f427f8
+                  name: masakari-api-programs-6aa84cfeb14a
         - emptyDir: {}
           name: state
 ---
@@ -1250,7 +1250,7 @@ spec:
               - configMap:
                   name: masakari-register-programs-0bf55f202ac0
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-4d22c3f427f8
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-6aa84cfeb14a
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1321,6 +1321,7 @@ data:
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
 
     import importlib
@@ -1388,7 +1389,9 @@ data:
         return serve
 
 
-    application = with_content_length(load(uwsgi.opt["application"].decode()))
+    application = load(uwsgi.opt["application"].decode())
+    if "reads-chunks" not in uwsgi.opt:
+        application = with_content_length(application)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1398,7 +1401,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-api-programs-4d22c3f427f8
+  name: masakari-api-programs-6aa84cfeb14a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-1bbd1aeb687a

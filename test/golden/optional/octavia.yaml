@@ -335,7 +335,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-api-programs-8adf20434275
+                  name: octavia-api-programs-caa79f831b32
         - emptyDir: {}
           name: sockets
         - emptyDir: {}
@@ -939,7 +939,7 @@ spec:
               - configMap:
                   name: octavia-register-programs-6f711738ed79
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-8adf20434275
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-caa79f831b32
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1045,6 +1045,7 @@ data:
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
 
     import importlib
@@ -1112,7 +1113,9 @@ data:
         return serve
 
 
-    application = with_content_length(load(uwsgi.opt["application"].decode()))
+    application = load(uwsgi.opt["application"].decode())
+    if "reads-chunks" not in uwsgi.opt:
+        application = with_content_length(application)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1122,7 +1125,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-api-programs-8adf20434275
+  name: octavia-api-programs-caa79f831b32
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-conf-af3040ef4e64

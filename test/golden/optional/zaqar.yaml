@@ -257,7 +257,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: zaqar-api-programs-9cacf40e6338
+                  name: zaqar-api-programs-7421ad3bd4f8
         - emptyDir: {}
           name: state
 ---
@@ -997,7 +997,7 @@ spec:
               - configMap:
                   name: zaqar-register-programs-2fb50acf9392
 ---
-# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-9cacf40e6338
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-7421ad3bd4f8
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1068,6 +1068,7 @@ data:
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
 
     import importlib
@@ -1135,7 +1136,9 @@ data:
         return serve
 
 
-    application = with_content_length(load(uwsgi.opt["application"].decode()))
+    application = load(uwsgi.opt["application"].decode())
+    if "reads-chunks" not in uwsgi.opt:
+        application = with_content_length(application)
   zaqar.sh: |
     #!/bin/sh
     # Runs a program of Zaqar, which reads in a file where its stores are: these groups of options have colons in their names, which
@@ -1184,7 +1187,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-api-programs-9cacf40e6338
+  name: zaqar-api-programs-7421ad3bd4f8
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-conf-beaabc468055

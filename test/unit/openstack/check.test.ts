@@ -57,14 +57,15 @@ const place = {
 const image = glance({ ...place, storage, stores });
 const services: Record<string, (release: string) => ServiceDescription[]> = {
   keystone: () => [keystone({ ...place, namespace: "openstack" })],
-  glance: () => [image],
+  glance: (release) => [glance({ ...place, storage, stores, release })],
   placement: () => [placement],
   barbican: () => [barbican(place)],
   cinder: () => backups.map((backup) => cinder({ ...place, backends, backup })),
-  nova: () =>
+  nova: (release) =>
     (["fake", "libvirt"] as const).map((driver) =>
       nova({
         ...place,
+        release,
         namespace: "openstack",
         keystone: around().keystone!,
         compute: { driver, image: "libvirt:1" },

@@ -25,6 +25,7 @@ const spec = specOf(
     domain: "cloud.example.org",
     imageRegistry: "registry.example.org",
     services: serviceNames,
+    nodeCertificates: "true",
     glance: { config: { "glance-api.conf": { DEFAULT: { use_keystone_limits: true } } } },
     nova: { config: { "nova.conf": { quota: { driver: "nova.quota.UnifiedLimitsDriver" } } } },
     cinder: {

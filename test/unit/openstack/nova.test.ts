@@ -228,7 +228,11 @@ test("libvirt listens to its own node, and to others where servers can move", ()
   const bound = valuesOf({ compute: { ...kvm, fileBackends: ["files"] } });
   assert.equal(bound.workloads.libvirt!.volumes!.certificates, undefined);
   assert.equal(bound.workloads.compute!.sidecars, undefined);
-  assert.equal(bound.jobs!["node-certificates"], undefined);
+  assert.deepEqual(bound.workloads.libvirt!.volumes!["console-certificates"]!.keys, [
+    "vnc.key",
+    "vnc.crt",
+    "vnc-ca.crt",
+  ]);
   assert.doesNotMatch(bound.files["nova-compute.conf"]!, /live_migration/);
 });
 

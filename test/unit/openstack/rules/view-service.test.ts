@@ -20,7 +20,7 @@ const view = (stack: string, name: string) =>
 test("a service is seen as its objects say: files, variables, Secrets, users", () => {
   const { files, containers, users } = view("base", "glance");
   assert.deepEqual(Object.keys(files), ["glance-api.conf"]);
-  assert.deepEqual(users, { glance: ["admin", "service"] });
+  assert.deepEqual(users, { glance: ["service"] });
   const api = containers.find(({ pod }) => pod === "Deployment glance-api")!;
   assert.deepEqual(api.files, ["glance-api.conf"]);
   assert.deepEqual(api.environment.QUEUE_PASSWORD, { secret: "glance-queue", key: "password" });
