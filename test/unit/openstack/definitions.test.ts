@@ -51,23 +51,38 @@ const spec = specOf(
     },
   }),
 );
+
+/** The objects that OVN patches for its RBAC. */
+const southbound = [
+  { apiVersion: "apps/v1", kind: "StatefulSet", metadata: { name: "ovn-sb" }, spec: {} },
+  { apiVersion: "v1", kind: "Service", metadata: { name: "ovn-sb-0" }, spec: { ports: [] } },
+  {
+    apiVersion: "networking.k8s.io/v1",
+    kind: "NetworkPolicy",
+    metadata: { name: "ovn-sb" },
+    spec: { ingress: [{}] },
+  },
+];
 let installed: Services;
 let recording: Recording;
 
 before(async () => {
-  recording = await record((opts) => {
-    const server = { namespace: "openstack", image: "server:1", replicas: 1, storage: { size: "1Gi" } };
-    const infrastructure = {
-      database: new Database("database", server, opts),
-      queue: new Queue("queue", server, opts),
-      cache: new Cache("cache", { ...server, memory: 64 }, opts),
-    };
-    installed = installServices(spec, infrastructure, {
-      parent: new pulumi.ComponentResource("test:test:Cloud", "cloud", {}, opts),
-      namespace: new pulumi.ComponentResource("test:test:Namespace", "openstack"),
-      priorityClass: new pulumi.ComponentResource("test:test:PriorityClass", "priority"),
-    });
-  });
+  recording = await record(
+    (opts) => {
+      const server = { namespace: "openstack", image: "server:1", replicas: 1, storage: { size: "1Gi" } };
+      const infrastructure = {
+        database: new Database("database", server, opts),
+        queue: new Queue("queue", server, opts),
+        cache: new Cache("cache", { ...server, memory: 64 }, opts),
+      };
+      installed = installServices(spec, infrastructure, {
+        parent: new pulumi.ComponentResource("test:test:Cloud", "cloud", {}, opts),
+        namespace: new pulumi.ComponentResource("test:test:Namespace", "openstack"),
+        priorityClass: new pulumi.ComponentResource("test:test:PriorityClass", "priority"),
+      });
+    },
+    { render: ({ release_name }) => (release_name === "ovn" ? southbound : []) },
+  );
 });
 
 const duplicatesIn = (items: unknown[]) => items.filter((item, index) => items.indexOf(item) !== index);
