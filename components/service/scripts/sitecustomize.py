@@ -33,6 +33,8 @@ def audited(application: Callable[..., Any]) -> Callable[..., Any]:
     events, service_type = middleware._cadf_audit, os.environ["AUDITED_TYPE"]
     events._MAP = events._MAP._replace(default_target_endpoint_type=service_type)
     events._MAP.service_endpoints.setdefault(service_type, f"service/{service_type}")
+    # Gnocchi's root logger drops this level.
+    logging.getLogger("audit").setLevel(logging.INFO)
     middleware._notifier = JsonNotifier()
     return lambda environ, start: (middleware if "HTTP_X_AUTH_TOKEN" in environ else application)(environ, start)
 
