@@ -9,7 +9,7 @@ import { prepareFirstServer } from "../../local/first-server";
 import { onNode } from "../../local/node/namespaces";
 import { clusterNodes } from "../../local/node/node";
 import { stackSettings } from "../../local/stack";
-import { eventually, kubectl, make, openstack } from "../support/cloud";
+import { eventually, kubectl, labelComputeNodes, make, openstack } from "../support/cloud";
 import { project } from "../support/preview";
 
 /*
@@ -25,13 +25,7 @@ before(async () => {
   process.env.GENESTACK_OVERLAY = resolve(__dirname, "../fixtures/moving");
   const { code, stdout, stderr } = await make("up", "NODES=2");
   assert.equal(code, 0, stdout + stderr);
-  await kubectl(
-    "label",
-    "nodes",
-    "--all",
-    "openstack-compute-node=enabled",
-    "openstack-network-node=enabled",
-  );
+  await labelComputeNodes();
   for (const { name } of clusterNodes()) await eventually(`Nova knows ${name}`, 300, () => isUp(name));
   process.env.OS_COMPUTE_API_VERSION = "2.30";
   const env = process.env as Record<string, string>;

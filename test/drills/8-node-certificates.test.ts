@@ -9,7 +9,16 @@ import { clusterNodes } from "../../local/node/node";
 import { stackSettings } from "../../local/stack";
 import { up as startCloud } from "../../local/up";
 import { assertAudited } from "../support/audit";
-import { eventually, kubectl, kubectlJson, namespace, openstack, secret, up } from "../support/cloud";
+import {
+  eventually,
+  kubectl,
+  kubectlJson,
+  labelComputeNodes,
+  namespace,
+  openstack,
+  secret,
+  up,
+} from "../support/cloud";
 import { openConsole } from "../support/console";
 import { allPodsAreReady } from "../support/ha/cluster";
 import { pythonIn } from "../support/in-pod";
@@ -37,13 +46,7 @@ before(async () => {
   const overlay = resolve(__dirname, "../fixtures/moving");
   const env = await startCloud({ stack: "aio", cluster: "local", nodes: 2, overlay });
   Object.assign(process.env, env, { OS_COMPUTE_API_VERSION: "2.30" });
-  await kubectl(
-    "label",
-    "nodes",
-    "--all",
-    "openstack-compute-node=enabled",
-    "openstack-network-node=enabled",
-  );
+  await labelComputeNodes();
   await eventually(
     "Nova knows both nodes",
     290,

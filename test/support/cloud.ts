@@ -28,6 +28,10 @@ export async function startJob(cronJob: string, name: string, inNamespace = name
   await run("kubectl", ["create", "--filename=-"], { input: JSON.stringify(job), timeout: 120 });
 }
 
+/** Makes every node a compute and network node. */
+export const labelComputeNodes = (): Promise<string> =>
+  kubectl("label", "nodes", "--all", "openstack-compute-node=enabled", "openstack-network-node=enabled");
+
 /** The OpenStack client; `--format json` is added and parsed. */
 export const openstack = async <T = any>(...args: string[]): Promise<T> => {
   const text = await run("openstack", [...args, "--format", "json"], { timeout: 300 });

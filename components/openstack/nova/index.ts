@@ -9,7 +9,6 @@ import { consumer, type Pod, type ServiceDescription, type Workload, wsgi } from
 import type { InstallContext } from "../../service/install-context";
 import { keyManager, keyManagerClient } from "../../service/key-manager";
 import { environment, importable, pythonCommand } from "../../service/program";
-import { hasSynchronousReader } from "../../service/read-replicas";
 import { seed } from "../../service/seed";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { serviceClean } from "../../service/service-clean";
@@ -134,13 +133,19 @@ export type NovaSurroundings = Pick<
   };
 
 /** 2026.1 has removed the factory functions. */
-const wsgiApplications = (release = ""): Record<"api" | "metadata", string> =>
+const wsgiApplications = (
+  release = "",
+): { api: string; metadata: string; apiModule?: Pick<Workload, "env" | "volumes"> } =>
   release < "2026.1"
     ? {
         api: "nova.api.openstack.compute.wsgi:init_application",
         metadata: "nova.api.metadata.wsgi:init_application",
       }
-    : { api: "nova_api:application=", metadata: "nova.wsgi.metadata:application=" };
+    : {
+        api: "nova_api:application=",
+        metadata: "nova.wsgi.metadata:application=",
+        apiModule: importable("nova_api.py"),
+      };
 
 export function nova(args: NovaSurroundings) {
   const { region, keystone, compute, computeGroups, console = "novnc", neutron, workers = 1 } = args;
@@ -154,7 +159,6 @@ export function nova(args: NovaSurroundings) {
   const consoleUrl = args.exposed?.novncproxy?.publicUrl ?? originOf("nova-novncproxy", novnc.port, args);
   const driver = computeOptions(compute);
   const applications = wsgiApplications(args.release);
-  const cellReaders = hasSynchronousReader(args.release ?? "") ? importable("nova_api.py") : undefined;
   const { programFiles, computeFiles, apiFiles } = fileLayout((args.patches ?? []).length > 0);
   const ofApis = ["nova.conf", ...apiFiles];
   const machines = args.bareMetal ? bareMetal(region, keystone.internalUrl, computeFiles) : undefined;
@@ -180,8 +184,8 @@ export function nova(args: NovaSurroundings) {
       // No StatefulSets as the ones below: they take no messages but replies, and scale with their load.
       api: {
         ...wsgi(applications.api, { port: endpoints.api.port, health: "/" }),
-        env: [...api("nova-api", ofApis, args.release), ...(cellReaders?.env ?? [])],
-        volumes: cellReaders?.volumes,
+        env: [...api("nova-api", ofApis, args.release), ...(applications.apiModule?.env ?? [])],
+        volumes: applications.apiModule?.volumes,
         // Never `nova`, which cell0 would inherit: scripts/nova_api.py.
         replicaReads: { nova_api: "all" },
         files: ofApis,
