@@ -90,6 +90,7 @@ export function computeWorkloads(
   compute: Compute,
   groups: Record<string, ComputeGroup> = {},
   shared: string[] = [],
+  vencrypt = true,
 ) {
   const labels = compute.nodes ?? usualNodes[compute.driver];
   const names = Object.keys(groups);
@@ -109,7 +110,9 @@ export function computeWorkloads(
   return {
     compute: on(shared, { labels, without: taken }),
     ...(Object.fromEntries(ofGroups) as Record<`compute-${string}`, Workload>),
-    ...(compute.driver === "libvirt" ? { libvirt: { ...libvirt(compute), nodes: { labels } } } : {}),
+    ...(compute.driver === "libvirt"
+      ? { libvirt: { ...libvirt(compute, vencrypt), nodes: { labels } } }
+      : {}),
   };
 }
 

@@ -26,7 +26,7 @@ import { nodeCertificates } from "./node-certificates";
 import { fileLayout, schedulerFile } from "./program-files";
 import { reservationFilters } from "./reservations";
 import { computeOf, libvirtImageOf, type NovaSpec } from "./settings";
-import { vencryptClient } from "./vencrypt";
+import { usesVencrypt, vencryptClient } from "./vencrypt";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface NovaArgs<Given = {}> extends OpenStackServiceArgs<Checked<"nova", Given>> {
@@ -162,13 +162,14 @@ export function nova(args: NovaSurroundings) {
   const { programFiles, computeFiles, apiFiles } = fileLayout((args.patches ?? []).length > 0);
   const ofApis = ["nova.conf", ...apiFiles];
   const machines = args.bareMetal ? bareMetal(region, keystone.internalUrl, computeFiles) : undefined;
-  const agents = computeWorkloads(compute, computeGroups, computeFiles);
   const isLibvirt = compute.driver === "libvirt";
+  const vnc = args.config?.["nova.conf"]?.vnc;
+  const vencrypt = isLibvirt && usesVencrypt(vnc);
+  const agents = computeWorkloads(compute, computeGroups, computeFiles, vencrypt);
   const certified =
     isLibvirt && compute.nodeCertificates && serversMove(compute)
       ? nodeCertificates(agents, compute, args)
       : undefined;
-  const vencrypt = isLibvirt ? vencryptClient(args.config?.["nova.conf"]?.vnc) : {};
   // New programs understand old messages, not the other way round: the conductor is first, and the API last.
   const afterConductor = { dependsOn: ["StatefulSet/conductor"] };
   return {
@@ -210,7 +211,7 @@ export function nova(args: NovaSurroundings) {
         files: ["nova.conf", schedulerFile],
         ...afterConductor,
       }),
-      ...(console === "novnc" ? { novncproxy: novncproxy(vencrypt) } : {}),
+      ...(console === "novnc" ? { novncproxy: novncproxy(vencrypt ? vencryptClient(vnc) : {}) } : {}),
       ...agents,
       ...certified?.workloads,
       ...machines?.workloads,

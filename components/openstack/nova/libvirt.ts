@@ -33,7 +33,7 @@ export const nodeVolumes = {
  * It listens on a socket in the node's file system, and to other nodes where servers move: whoever it lets in is root on the
  * node.
  */
-export function libvirt(args: LibvirtCompute): Workload {
+export function libvirt(args: LibvirtCompute, vencrypt: boolean): Workload {
   const { image, virtType = "kvm", cephKeys = {}, fileBackends = [] } = args;
   // Cinder reads and writes the files of volumes as well: this is the group of the services' own user.
   const group = fileBackends.length > 0 ? ["42424"] : [];
@@ -68,7 +68,7 @@ export function libvirt(args: LibvirtCompute): Workload {
       // Keys of encrypted volumes, without which a node that was off could not start their servers.
       secrets: { path: "/etc/libvirt/secrets", host: `${persistent}/secrets` },
       groups: { path: "/sys/fs/cgroup", host: "/sys/fs/cgroup" },
-      ...consoleVolume,
+      ...(vencrypt ? consoleVolume : {}),
       ...(serversMove(args)
         ? { certificates: certificatesVolume, programs: programs("node-address.sh") }
         : {}),

@@ -9,15 +9,21 @@ export const consoleVolume = {
   "console-certificates": { ...certificatesVolume, path, keys: ["vnc.key", "vnc.crt", "vnc-ca.crt"] },
 };
 
-const options = {
-  // An instance keeps the scheme that it was started with.
-  auth_schemes: "vencrypt,none",
+const certificateOptions = {
   vencrypt_client_key: `${path}/vnc.key`,
   vencrypt_client_cert: `${path}/vnc.crt`,
   vencrypt_ca_certs: `${path}/vnc-ca.crt`,
 };
 
-/** For the console proxy. An operator's own `[vnc]` options win. */
+// An instance keeps the scheme that it was started with.
+const options = { auth_schemes: "vencrypt,none", ...certificateOptions };
+
+/** False if the operator's `[vnc]` options keep the proxy from presenting the stack's certificate. QEMU must not require it then. */
+export const usesVencrypt = (configured: { auth_schemes?: unknown } = {}): boolean =>
+  String(configured.auth_schemes ?? options.auth_schemes).includes("vencrypt") &&
+  !Object.keys(certificateOptions).some((option) => option in configured);
+
+/** For the console proxy. The operator's `auth_schemes` wins. */
 export const vencryptClient = (configured: object = {}): Pick<Workload, "env" | "volumes"> => ({
   env: Object.entries(options)
     .filter(([option]) => !(option in configured))

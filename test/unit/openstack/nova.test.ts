@@ -342,3 +342,20 @@ test("with a patch, nova.conf has all options of nova-compute and the APIs, and 
   assert.deepEqual(workloads.compute!.command.slice(-1), ["--config-file=/etc/nova/nova.conf"]);
   assert.doesNotMatch(JSON.stringify({ files, workloads }), /nova-(compute|api)\.conf/);
 });
+
+test("QEMU requires the stack's console certificate only if the proxy presents it", () => {
+  const cases: [object, boolean][] = [
+    [{}, true],
+    [{ auth_schemes: ["vencrypt"] }, true],
+    [{ auth_schemes: ["none"] }, false],
+    [{ auth_schemes: ["vencrypt"], vencrypt_client_cert: "/own.crt" }, false],
+  ];
+  for (const [vnc, expected] of cases) {
+    const { libvirt, novncproxy }: typeof workloads = valuesOf({
+      compute: kvm,
+      config: { "nova.conf": { vnc } },
+    }).workloads;
+    assert.equal("console-certificates" in libvirt!.volumes!, expected);
+    assert.equal(variables(novncproxy!).includes("OS_VNC__VENCRYPT_CLIENT_KEY"), expected);
+  }
+});
