@@ -49,15 +49,20 @@ export function magnum({
   gatewayCa,
   octaviaProvider,
   workers = 1,
+  release = "",
 }: Pick<MagnumArgs, "region" | "managementCluster" | "gatewayCa" | "octaviaProvider" | "workers"> & {
   keystone: Pick<IdentityService, "internalUrl">;
+  release?: string;
 }) {
   const internal = { region_name: region, endpoint_type: "internalURL" };
   const ca = gatewayCa && gatewayCaFile("magnum", gatewayCa);
-  const trustee = {
+  // 2026.2 has removed it, and the trusts that it needed.
+  const hasHeatDriver = release < "2026.2";
+  const trusteePassword = {
     name: environmentName("trust", "trustee_domain_admin_password"),
     ...{ secret: "magnum-domain-admin", key: "password" },
   };
+  const trustee = hasHeatDriver ? [trusteePassword] : [];
   const loader = importable("internal_keystone.py");
   return {
     name: "magnum",
@@ -70,12 +75,12 @@ export function magnum({
       api: wsgi("internal_keystone:application", {
         port: endpoints.api.port,
         health: "/healthcheck",
-        env: [trustee, { name: "APPLICATION", value: "magnum.api.app:build_wsgi_app" }, ...loader.env],
+        env: [...trustee, { name: "APPLICATION", value: "magnum.api.app:build_wsgi_app" }, ...loader.env],
         volumes: loader.volumes,
       }),
       conductor: consumer(pythonCommand("magnum_conductor.py"), {
         env: [
-          trustee,
+          ...trustee,
           // Helm writes down here what it knows of charts.
           { name: "HOME", value: "/var/lib/magnum" },
           ...(managementCluster
@@ -110,16 +115,20 @@ export function magnum({
         // Where it logs in as well.
         keystone_authtoken: { www_authenticate_uri: `${keystone.internalUrl}/v3` },
         certificates: { cert_manager_type: "barbican" },
-        trust: {
-          trustee_domain_name: domain,
-          trustee_domain_admin_name: domainAdmin,
-          // Clusters make volumes and load balancers for their owner.
-          cluster_user_trust: true,
-        },
+        ...(hasHeatDriver
+          ? {
+              trust: {
+                trustee_domain_name: domain,
+                trustee_domain_admin_name: domainAdmin,
+                // Clusters make volumes and load balancers for their owner.
+                cluster_user_trust: true,
+              },
+              heat_client: internal,
+            }
+          : {}),
         barbican_client: internal,
         cinder_client: internal,
         glance_client: internal,
-        heat_client: internal,
         // What clusters call.
         magnum_client: { region_name: region, endpoint_type: "publicURL" },
         neutron_client: internal,

@@ -48,3 +48,9 @@ test("The conductor is told Octavia's provider, if there is one", () => {
   assert.deepEqual(provider("ovn"), { name: "OCTAVIA_PROVIDER", value: "ovn" });
   assert.equal(provider(), undefined);
 });
+
+test("2026.2 gets none of the Heat driver's options, which it has removed", () => {
+  const removed = /\[trust\]|\[heat_client\]|OS_TRUST__/;
+  assert.match(JSON.stringify(valuesWith({ release: "2026.1" })), removed);
+  assert.doesNotMatch(JSON.stringify(valuesWith({ release: "2026.2" })), removed);
+});
