@@ -12,6 +12,7 @@ import { imageFindings } from "./images";
 import { checkMonitoring } from "./monitoring";
 import { checkNetworkPlugin } from "./network-plugin";
 import { checkNodes } from "./nodes";
+import { unwatchedWarnings } from "./operators";
 import { releaseWarnings } from "./releases";
 import { checkStorage } from "./storage";
 import { checkTables, checkUpgradePaths } from "./tables";
@@ -90,6 +91,9 @@ export async function preflight(
     void pulumi.log.warn(plainTextWarning);
   const cluster = flags && (await reachable(chosen, flags));
   const isFirst = !cluster || cluster.claims.length === 0;
+  if (cluster && !isFirst)
+    for (const warning of await unwatchedWarnings(chosen.settings, kubectlWith(flags)))
+      void pulumi.log.warn(warning);
   const findings = await (cluster ? findingsOn(cluster, chosen) : imageFindings(chosen.settings));
   const blocks = ({ blocks }: Finding) =>
     blocks === "every update" || (isFirst && isPrepared && blocks === "a first update");
