@@ -5,7 +5,9 @@ import { attempt, run } from "../../lib/run";
 import { servicesOverlay } from "../../local/services-overlay";
 import { up } from "../../local/up";
 import { serviceNames } from "../../settings/schema";
-import { assertAudited } from "../support/audit";
+import { apiAs } from "../support/api";
+import { assertAudited, auditLog } from "../support/audit";
+import { eventually } from "../support/cloud";
 
 /* A new `aio` with all services, on the release that the README recommends. */
 
@@ -48,6 +50,14 @@ for (const file of [
 
 test("Every API has logged CADF events", () =>
   assertAudited(serviceNames.filter((name) => !["horizon", "skyline", "ceilometer"].includes(name))));
+
+test("A token in X-Storage-Token does not evade the audit log", async () => {
+  const api = await apiAs({}, "x-storage-token");
+  await assert.rejects(api("compute", "GET /flavors/evasive"), /status 404/);
+  await eventually("its event", 10, async () =>
+    (await auditLog("nova")).some((line) => line.includes("/flavors/evasive")),
+  );
+});
 
 test(`Tempest's smoke tests pass on ${release}`, async (context) => {
   const { code, stdout, stderr } = await attempt("make", ["tempest", "TESTS=smoke"], {

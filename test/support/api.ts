@@ -8,7 +8,10 @@ import { send } from "./requests";
 export type Api = (type: string, call: string, body?: unknown) => Promise<any>;
 
 /** Logs in with these fields of clouds.yaml over the administrator's. */
-export async function apiAs(credentials: Record<string, string> = {}): Promise<Api> {
+export async function apiAs(
+  credentials: Record<string, string> = {},
+  tokenHeader = "x-auth-token",
+): Promise<Api> {
   const auth = { ...parse(readFileSync(cloudsFile, "utf8")).clouds.genestack.auth, ...credentials };
   const user = { name: auth.username, password: auth.password, domain: { name: auth.user_domain_name } };
   const scope = { project: { name: auth.project_name, domain: { name: auth.project_domain_name } } };
@@ -24,7 +27,7 @@ export async function apiAs(credentials: Record<string, string> = {}): Promise<A
     const { endpoints } = catalog.find((service: any) => service.type === type);
     const { url } = endpoints.find((endpoint: any) => endpoint.interface === "public");
     const headers = {
-      "x-auth-token": String(login.headers["x-subject-token"]),
+      [tokenHeader]: String(login.headers["x-subject-token"]),
       "x-openstack-nova-api-version": "2.79",
       ...(typeof body === "string" ? { "content-type": "application/octet-stream" } : {}),
     };

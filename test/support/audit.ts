@@ -1,13 +1,18 @@
 import assert from "node:assert/strict";
 import { kubectl, namespace } from "./cloud";
 
+/** The CADF events in the log of a service's API, as lines. */
+export async function auditLog(service: string): Promise<string[]> {
+  const selector = `--selector=app.kubernetes.io/name=${service},app.kubernetes.io/component=api`;
+  const log = await kubectl("logs", "-n", namespace, selector, "--container=api", "--tail=-1");
+  return log.split("\n").filter((line) => line.includes("schemas.dmtf.org/cloud/audit"));
+}
+
 /** Asserts that each service has logged CADF events of a known user, and no token. */
 export async function assertAudited(services: string[]): Promise<void> {
   const silent = [];
   for (const service of services) {
-    const selector = `--selector=app.kubernetes.io/name=${service},app.kubernetes.io/component=api`;
-    const log = await kubectl("logs", "-n", namespace, selector, "--container=api", "--tail=-1");
-    const lines = log.split("\n").filter((line) => line.includes("schemas.dmtf.org/cloud/audit"));
+    const lines = await auditLog(service);
     // Every Fernet token begins like this.
     assert.equal(
       lines.some((line) => line.includes("gAAAAA")),

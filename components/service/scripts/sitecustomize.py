@@ -13,6 +13,9 @@ from typing import Any
 
 import wrapt
 
+# The authentication filter accepts either. Heat turns an EC2 signature into the first.
+TOKEN_HEADERS = {"HTTP_X_AUTH_TOKEN", "HTTP_X_STORAGE_TOKEN"}
+
 
 class JsonNotifier:
     def notify(self, _context: Any, event_type: str, payload: dict[str, Any]) -> None:
@@ -36,7 +39,7 @@ def audited(application: Callable[..., Any]) -> Callable[..., Any]:
     # Gnocchi's root logger drops this level.
     logging.getLogger("audit").setLevel(logging.INFO)
     middleware._notifier = JsonNotifier()
-    return lambda environ, start: (middleware if "HTTP_X_AUTH_TOKEN" in environ else application)(environ, start)
+    return lambda environ, start: (application if TOKEN_HEADERS.isdisjoint(environ) else middleware)(environ, start)
 
 
 # Not now: eventlet must patch the standard library first.
