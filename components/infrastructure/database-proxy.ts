@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { HelmChart, type Patch } from "../chart";
 import { ownChart } from "./charts";
-import { mariadbPort } from "./mariadb";
+import { mariadbPort, readerPort } from "./mariadb";
 
 export interface DatabaseProxyArgs {
   namespace: string;
@@ -37,7 +37,7 @@ export class DatabaseProxy extends pulumi.ComponentResource {
     this.host = `${name}.${args.namespace}.svc`;
     // A patch that replaces the configuration may not listen on that port.
     const secondary = JSON.stringify(args.patches ?? []).includes("haproxy.cfg") ? undefined : args.secondary;
-    if (secondary) this.readerPort = mariadbPort + 1;
+    if (secondary) this.readerPort = readerPort;
     new HelmChart(
       `${name}-chart`,
       {
@@ -47,7 +47,7 @@ export class DatabaseProxy extends pulumi.ComponentResource {
         values: {
           ...{ image: args.image, primary: args.primary, servers: args.servers },
           port: mariadbPort,
-          ...(secondary ? { secondary, readerPort: this.readerPort! } : {}),
+          ...(secondary ? { secondary, readerPort } : {}),
           check: { seconds: args.checkSeconds ?? 1 },
           priorityClassName: args.priorityClassName ?? "",
         },

@@ -43,6 +43,8 @@ export const rootSecretOf = (name: string): string => `${name}-root`;
 
 /** Port of every server and Service. */
 export const mariadbPort = 3306;
+/** The proxy's port for the Galera nodes that take no writes. */
+export const readerPort = 3307;
 
 /** Ports of the agent beside each server of several: API and probes. */
 const agentPorts = [5555, 5566];

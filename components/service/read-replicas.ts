@@ -1,5 +1,6 @@
 import { environmentName, type Groups } from "./configuration";
 import { databaseOption, type ServiceDescription, type Workload } from "./description";
+import { isTrue } from "./rules/reading";
 import { databaseUrl } from "./shared-config";
 import type { Surroundings } from "./surroundings";
 import type { EnvValues } from "./values";
@@ -25,7 +26,7 @@ export function readReplicaEnvironment(
   return Object.entries(replicaReads).flatMap(([database, reads]) => {
     const { group } = databaseOption(databases[database]!);
     const configured = groups[group] ?? {};
-    const optsOut = /^(true|yes|on|1)$/i.test(String(configured.synchronous_reader));
+    const optsOut = isTrue(String(configured.synchronous_reader));
     if (optsOut || (reads === "all" && !hasOption)) return [];
     const options = {
       slave_connection: databaseUrl(database, databases[database]!, surroundings, port),

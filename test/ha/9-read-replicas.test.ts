@@ -182,15 +182,22 @@ const creates: Record<string, (name: string) => Promise<string>> = {
   },
 };
 
+async function createAndRead(type: string, pairs: number): Promise<void> {
+  for (let pair = 0; pair < pairs; pair++) {
+    const name = randomUUID();
+    const read = await api(type, `GET ${await creates[type]!(name)}`);
+    // The mark tells the stored name from one in a link that repeats the request.
+    assert.match(JSON.stringify(read), new RegExp(`${name}!`));
+  }
+}
+
 test("1,000 create-then-read pairs per service see no stale read, and no replica takes a write", async () => {
   const writes = async () => total(await readers(), "wsrep_replicated");
   const start = await writes();
-  const pairs = Object.entries(creates).map(async ([type, create]) => {
-    for (let pair = 0; pair < 1000; pair++) {
-      const name = randomUUID();
-      // The mark tells the stored name from one in a link that repeats the request.
-      assert.match(JSON.stringify(await api(type, `GET ${await create(name)}`)), new RegExp(`${name}!`));
-    }
+  const pairs = Object.keys(creates).flatMap((type) => {
+    // Each of Heat's calls waits for its engine.
+    const clients = type === "orchestration" ? 4 : 1;
+    return Array.from({ length: clients }, () => createAndRead(type, 1000 / clients));
   });
   await Promise.all(pairs);
   assert.equal(await writes(), start);

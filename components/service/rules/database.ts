@@ -1,3 +1,4 @@
+import { readerPort } from "../../infrastructure/mariadb";
 import type { CloudView, ContainerView, ServiceView } from "./cloud-view";
 import { processesOf } from "./processes";
 import { type Reading, readingOf, textOf } from "./reading";
@@ -142,10 +143,13 @@ const unknownProcesses = (reading: Reading) =>
  */
 const CELLS = 2;
 
+const isReplicaUrl = (url: Reading): boolean =>
+  endpointsOf(textOf(url) ?? "").endpoints[0]?.port === readerPort;
+
 /** What one process may open to its databases. */
 function connectionsOf(service: ServiceView, container: ContainerView, problems: Broken[]): number {
   // The limit is per node, and the read replicas have fewer connections than the writer.
-  const urls = urlsOf(service, container).filter(({ option }) => option !== "slave_connection");
+  const urls = urlsOf(service, container).filter((url) => !isReplicaUrl(url));
   // Told to a program that has no option for it.
   const told = container.environment.DATABASE_CONNECTIONS;
   if (told && "text" in told) return urls.length * Number(told.text);

@@ -128,9 +128,9 @@ export function isHidden({ secret, texts }: Reading): boolean {
 export const textOf = ({ texts }: Reading) => texts.at(-1);
 
 /** Whether oslo.config takes a value for true. */
-export function isOn(reading: Reading): boolean {
-  return ["true", "1", "on", "yes"].includes(textOf(reading)?.trim().toLowerCase() ?? "");
-}
+export const isTrue = (text = ""): boolean => ["true", "1", "on", "yes"].includes(text.trim().toLowerCase());
+
+export const isOn = (reading: Reading): boolean => isTrue(textOf(reading));
 
 /** The items of a list. */
 export function itemsOf(reading: Reading): string[] {

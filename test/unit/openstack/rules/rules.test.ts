@@ -107,6 +107,23 @@ test("who knows all of Nova's cells has a pool for each", () => {
   assert.match(said!, /Deployment nova-api 10 pods x 2 processes x 11 connections/);
 });
 
+test("a slave_connection counts unless it goes to the read replicas", () => {
+  for (const [port, connections] of [
+    [3306, 4],
+    [3307, 2],
+  ]) {
+    const text = `mysql+pymysql://glance@database.openstack.svc:${port}/glance`;
+    const [said] = says(
+      databaseConnections,
+      environment("glance", "OS_DATABASE__SLAVE_CONNECTION", { text }),
+      {
+        database: { host: "database.openstack.svc", maxConnections: 200 },
+      },
+    );
+    assert.match(said!, new RegExp(`glance-api 10 pods x 2 processes x ${connections} connections`));
+  }
+});
+
 test("with the defaults of oslo.db the autoscaler would overrun any database", () => {
   const change = (services: Drafts) => {
     for (const one of Object.values(services))
