@@ -254,7 +254,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-conf-34099d5a66b4
+                  name: magnum-conf-1320214f9f2d
         - name: programs
           projected:
             sources:
@@ -446,7 +446,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-conf-34099d5a66b4
+                  name: magnum-conf-1320214f9f2d
         - name: programs
           projected:
             sources:
@@ -1266,7 +1266,7 @@ metadata:
   name: magnum-conductor-programs-1bffeedb1e7f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conf-34099d5a66b4
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conf-1320214f9f2d
 apiVersion: v1
 data:
   magnum.conf: |
@@ -1338,6 +1338,10 @@ data:
     trustee_domain_admin_name = magnum_domain_admin
     cluster_user_trust = true
 
+    [heat_client]
+    region_name = RegionOne
+    endpoint_type = internalURL
+
     [barbican_client]
     region_name = RegionOne
     endpoint_type = internalURL
@@ -1347,10 +1351,6 @@ data:
     endpoint_type = internalURL
 
     [glance_client]
-    region_name = RegionOne
-    endpoint_type = internalURL
-
-    [heat_client]
     region_name = RegionOne
     endpoint_type = internalURL
 
@@ -1378,7 +1378,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-conf-34099d5a66b4
+  name: magnum-conf-1320214f9f2d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-job-config
@@ -1453,6 +1453,10 @@ data:
     trustee_domain_admin_name = magnum_domain_admin
     cluster_user_trust = true
 
+    [heat_client]
+    region_name = RegionOne
+    endpoint_type = internalURL
+
     [barbican_client]
     region_name = RegionOne
     endpoint_type = internalURL
@@ -1462,10 +1466,6 @@ data:
     endpoint_type = internalURL
 
     [glance_client]
-    region_name = RegionOne
-    endpoint_type = internalURL
-
-    [heat_client]
     region_name = RegionOne
     endpoint_type = internalURL
 
