@@ -173,6 +173,9 @@ const libvirt: DebianImage = {
     ...["systemd-standalone-sysusers", "libvirt-daemon", "libvirt-daemon-driver-qemu", "libvirt-clients"],
     ...["libvirt-daemon-driver-nodedev", "libvirt-daemon-driver-secret", "qemu-system-x86", "qemu-utils"],
     ...["ovmf", "iproute2"],
+    // QEMU's rbd driver.
+    "qemu-block-extra",
+    "swtpm-tools",
   ],
   version: { package: "libvirt-daemon", series: "11.3" },
   config: { environment: [`PATH=${path}`] },
@@ -206,6 +209,18 @@ export const pythonImage = (
   config: { environment: [`PATH=/var/lib/openstack/bin:${path}`, "LANG=C.UTF-8"], user: "42424:42424" },
 });
 
+/** For the stores and backends of the types rbd, nfs and lvm, and for iSCSI. */
+const storageClients = [
+  "ceph-common",
+  "python3-rados",
+  "python3-rbd",
+  "qemu-block-extra",
+  "nfs-common",
+  "lvm2",
+  "thin-provisioning-tools",
+  "open-iscsi",
+];
+
 /** All services of a release in one virtual environment, but Skyline. */
 const openstack = (release: string): DebianImage =>
   pythonImage({
@@ -219,6 +234,9 @@ const openstack = (release: string): DebianImage =>
       ...["dosfstools", "isolinux", "mtools", "syslinux-common", "ipmitool", "ipxe", "tftpd-hpa"],
       // Encrypts backups.
       "gpg",
+      ...storageClients,
+      // Nova 2024.1 looks for the programs, and every release for their user.
+      "swtpm-tools",
     ],
     files: async () => ({ [await buildHelm()]: "/usr/local/bin" }),
     python: release,

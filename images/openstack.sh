@@ -2,10 +2,10 @@
 # What the services want of Debian's packages beside their programs; $1 is the root of the file system.
 set -eu
 root=$1
-# The bindings of libvirt and LDAP fit Debian's libraries, and its Python.
+# The bindings of libvirt, LDAP and Ceph fit Debian's libraries, and its Python.
 packages=$(echo "$root"/var/lib/openstack/lib/python3*/site-packages)
 cd "$root/usr/lib/python3/dist-packages"
-for file in libvirt* *ldap* ldif.py; do
+for file in libvirt* *ldap* ldif.py rados.*.so rbd.*.so; do
   ln -s "/usr/lib/python3/dist-packages/$file" "$packages/"
 done
 # Nova's console proxy serves the pages of noVNC. Their package would bring a proxy of its own, and numpy.

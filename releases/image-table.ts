@@ -20,12 +20,23 @@ export const publishedLibvirt: Contents = { has: ["QEMU's rbd driver"], lacks: [
 /** The `openstack` image that `genestack images push` builds: all services of a release but Skyline. */
 export const ownOpenstack: Contents & { releases: Release[] } = {
   releases: ["2024.1", "2025.1", "2026.1"],
-  has: ["boto3", "cryptography", "libvirt-python", "magnum-capi-helm", "mkisofs", "python-memcached"],
-  lacks: ["Ceph client", "iscsiadm", "lvm2", "mount.nfs", "swtpm"],
+  has: [
+    "boto3",
+    "cryptography",
+    "libvirt-python",
+    "magnum-capi-helm",
+    "mkisofs",
+    "python-memcached",
+    "Ceph client",
+    "iscsiadm",
+    "lvm2",
+    "mount.nfs",
+    "swtpm",
+  ],
 };
 
 /** The `libvirt` image that `genestack images push` builds. */
-export const ownLibvirt: Contents = { lacks: ["QEMU's rbd driver", "swtpm"] };
+export const ownLibvirt: Contents = { has: ["QEMU's rbd driver", "swtpm"] };
 
 /** The build of a published image; undefined if the table has none for the release. */
 export const publishedBuild = (name: ImageName, release: Release): PublishedBuild | undefined =>

@@ -155,22 +155,15 @@ test("S3 is refused where the image lacks boto3", async () => {
   await assertAccepted({ backup: { target: s3 }, cinder: { backup: s3 } });
 });
 
-test("Ceph is refused with this project's images, and the published ones are offered", async () => {
+test("Ceph is accepted with the published images and with this project's", async () => {
   const ceph = {
     glance: { stores: { ceph: { type: "rbd", ...pool } } },
     cinder: { backends: { rbd }, backup: { type: "rbd", ...pool } },
   };
   await assertAccepted(ceph);
-  await assertRefused(
-    { ...ceph, ...own },
-    /glance\.stores\.ceph needs Ceph client .*published quay\.io\/airshipit\/glance:2024\.1/,
-    /cinder\.backends\.rbd needs Ceph client/,
-    /cinder\.backup needs Ceph client/,
-    /cinder\.backends\.rbd needs QEMU's rbd driver .*genestack:nova\.compute\.image/,
-  );
-  await assertRefused({ ...own, ...fake, cinder: { backends: { rbd } } }, /needs Ceph client/);
+  await assertAccepted({ ...ceph, ...own });
   const gnocchi = { services: ["keystone", "gnocchi"], gnocchi: { store: { type: "ceph", ...pool } } };
-  await assertRefused({ ...own, ...gnocchi }, /gnocchi\.store needs Ceph client/);
+  await assertAccepted({ ...own, ...gnocchi });
 });
 
 test("An image that the user names or builds is trusted, even under the default reference", async () => {
@@ -181,13 +174,13 @@ test("An image that the user names or builds is trusted, even under the default 
     nova,
     cinder: { ...cinder, image: "registry.example.org/openstack:2024.1" },
   });
+  await assertAccepted({ cinder: { ...cinder, image: "quay.io/airshipit/cinder:2024.1-ubuntu_jammy" } });
   await assertAccepted({ ...own, nova, cinder: { ...cinder, release: "2025.2" } });
 });
 
-test("NFS is refused with every default image, LVM where its tools are missing", async () => {
-  for (const registry of [{}, own])
-    await assertRefused({ ...registry, cinder: { backends: { nfs } } }, /needs mount\.nfs/);
-  await assertRefused({ ...own, cinder: { backends: { lvm } } }, /needs lvm2/);
+test("NFS is refused with the published image, LVM where its tools are missing", async () => {
+  await assertRefused({ cinder: { backends: { nfs } } }, /needs mount\.nfs/);
+  await assertAccepted({ ...own, cinder: { backends: { nfs, lvm } } });
   await assertWarned({ cinder: { backends: { lvm } } }, /needs iscsiadm for volume migration/);
   const withBackups = { backends: { lvm }, backup: s3 };
   await assertRefused({ cinder: withBackups }, /needs iscsiadm for volume backups.*release to 2024\.2/);
@@ -197,17 +190,15 @@ test("NFS is refused with every default image, LVM where its tools are missing",
 test("An emulated TPM is refused without swtpm, also in a compute group", async () => {
   const config = { "nova.conf": { libvirt: { swtpm_enabled: true } } };
   await assertRefused({ nova: { config } }, /swtpm_enabled .*\/libvirt:/, /swtpm_enabled .*\/nova:/);
+  await assertAccepted({ ...own, nova: { config } });
   const computeGroups = { tpm: { label: { tpm: "yes" }, config } };
-  await assertRefused(
-    { ...own, nova: { release: "2025.1", computeGroups } },
-    /computeGroups\.tpm.*\/libvirt:/,
-  );
+  await assertRefused({ nova: { release: "2025.1", computeGroups } }, /computeGroups\.tpm.*\/libvirt:/);
   await assertAccepted({ nova: { config: { "nova.conf": { libvirt: { swtpm_enabled: false } } } } });
 });
 
-test("Instance disks in Ceph are refused with this project's images", async () => {
+test("Instance disks in Ceph are accepted with all default images", async () => {
   const nova = { config: { "nova.conf": { libvirt: { images_type: "rbd" } } } };
-  await assertRefused({ ...own, nova }, /needs Ceph client/, /needs QEMU's rbd driver/);
+  await assertAccepted({ ...own, nova });
   await assertAccepted({ nova });
 });
 

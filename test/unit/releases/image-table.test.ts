@@ -39,7 +39,7 @@ const packageOf: Record<Software, string> = {
   "mount.nfs": "nfs-common",
   "python-memcached": "python-memcached",
   "QEMU's rbd driver": "qemu-block-extra",
-  swtpm: "swtpm",
+  swtpm: "swtpm-tools",
 };
 
 test("The table agrees with the definitions of the images that this project builds", () => {
