@@ -8,6 +8,8 @@ const layers = {
   service: "components/service/",
   backup: "components/backup/",
   openstack: "components/openstack/",
+  ceph: "components/ceph/",
+  resources: "components/resources/",
   monitoring: "components/monitoring/",
   settings: "settings/",
   preflight: "components/preflight/",

@@ -65,6 +65,12 @@ config:
       - heat
       - horizon
       - skyline
+  genestack:ceph:
+    description: An existing Ceph cluster for images, volumes, volume backups, instance disks and object storage.
+    default: {}
+  genestack:resources:
+    description: OpenStack resources that the stack manages, by kind and name.
+    default: {}
   genestack:backup:
     description: Target, schedule and retention of the database backups.
     default: {}

@@ -1,5 +1,6 @@
 import { findingsOn, readCluster, textOf } from "../components/preflight";
 import { footprintOf } from "../settings/footprints";
+import { cephFindings } from "./check-ceph";
 import type { JsonOption, StackOption } from "./command";
 import { settingsOf } from "./images/stack";
 import { paint, printJson, withProgress } from "./output";
@@ -8,9 +9,12 @@ import { chooseStack } from "./stack";
 export async function check(options: StackOption & JsonOption): Promise<number> {
   const stack = await chooseStack(options.stack);
   const settings = await settingsOf(stack);
-  const findings = await withProgress("Checking the cluster", async () =>
-    findingsOn(await readCluster(settings), { settings, footprint: footprintOf(settings) }),
-  );
+  const findings = await withProgress("Checking the cluster", async () => {
+    const cluster = await readCluster(settings);
+    const found = await findingsOn(cluster, { settings, footprint: footprintOf(settings) });
+    // The pod that tests Ceph cannot start without the keyrings.
+    return cluster.ceph?.length ? found : [...found, ...(await cephFindings(settings))];
+  });
   if (options.json) printJson({ stack, findings });
   else if (findings.length === 0)
     console.log(paint("green", `The cluster meets the requirements of stack "${stack}".`));

@@ -12,6 +12,7 @@ import { createBackups } from "./install/backups";
 import { checkCharts, checkCluster, type Declared, smallObjectsCreated } from "./install/checks";
 import { createGateway } from "./install/gateway";
 import { pullImages } from "./install/image-pull-secret";
+import { checkCeph, declareResources, registerObjectStorage } from "./install/jobs";
 import { createMonitoring } from "./install/monitoring";
 import { after, createFoundation, priorityClassName } from "./install/namespaces";
 import { installOperators } from "./install/operators";
@@ -76,11 +77,14 @@ export class Cloud extends pulumi.ComponentResource {
       after(foundation),
     );
     const gateway = createGateway(settings, operators, after(foundation));
+    const ceph = checkCeph(spec, after(foundation));
     const services = installServices(
       spec,
-      { database, queue, cache, backups, gateway, internalTls },
+      { database, queue, cache, backups, gateway, internalTls, ceph },
       foundation,
     );
+    registerObjectStorage(spec, { services, backups, internalTls }, after(foundation));
+    declareResources(spec, { services, backups, internalTls }, after(foundation));
     if (settings.monitoring.enabled)
       createMonitoring(spec, { database, queue, services, internalTls }, operators.mariadb, foundation);
     declared.resolve({ database, queue, cache, services });

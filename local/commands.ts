@@ -10,11 +10,21 @@ const undo = "Undo it with `heal`.";
 /** The commands of the npm package, and those for the local cluster. */
 export const createCheckoutProgram = (): CliCommand => createProgram(addLocalCommands);
 
-/** Fault injection. These commands refuse any cluster but the one that `make up` starts. */
 function addLocalCommands(program: CliCommand): void {
-  const node = program
+  const local = program
     .command("local")
-    .explain("Inject faults into the local cluster")
+    .explain("Inject faults into the local cluster, and inspect its Ceph");
+  addNodeCommands(local);
+  local
+    .command("ceph")
+    .explain("Run a program of the local Ceph as client.admin")
+    .argument("<command...>", "Such as: -- rbd ls --long volumes")
+    .runs(async () => (await import("./ceph")).cephCommand);
+}
+
+/** Fault injection. These commands refuse any cluster but the one that `make up` starts. */
+function addNodeCommands(local: CliCommand): void {
+  const node = local
     .command("node")
     .explain("Stop, drain, partition, slow or fill a node of `make up NODES=3`");
 

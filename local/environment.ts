@@ -15,7 +15,9 @@ export type Cluster = "local" | "current";
 
 export const cloudsFile = join(state, "clouds.yaml");
 /** What stacks need on a local cluster of several nodes, over their own files. */
-const overlays = join(project, "local", "stacks");
+export const overlays = join(project, "local", "stacks");
+/** Replaces them while the stack uses the local Ceph. */
+export const cephOverlays = join(state, "local", "stacks");
 export const overlayFile = join(overlays, "Pulumi.base.yaml");
 const envFile = join(state, "env");
 const passphrase = join(state, "passphrase");
@@ -59,7 +61,9 @@ export async function environment(
  * @param inherited the caller's value, which may come from the .genestack/env of an earlier cluster or another checkout
  */
 export function overlayFor(nodes: Node[], inherited = ""): string {
-  if (nodes.some(({ isolated }) => isolated)) return inherited || overlays;
+  const usual = existsSync(cephOverlays) ? cephOverlays : overlays;
+  if (nodes.some(({ isolated }) => isolated))
+    return ["", overlays, cephOverlays].includes(inherited) ? usual : inherited;
   const isForSeveralNodes = /(^|\/)local\/stacks(\/|$)/.test(inherited);
   return nodes.length === 0 || isForSeveralNodes ? "" : inherited;
 }

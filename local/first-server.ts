@@ -20,11 +20,13 @@ export const howServersRun = (): string =>
 /**
  * Makes what a server needs that the machine itself can reach.
  *
- * @returns the commands that start it and reach it; none where the stack has no network for it, or it is there
+ * @returns the commands that start it and reach it; none where the stack has no network for it, declares its own resources, or it is there
  */
 export async function prepareFirstServer(settings: Settings, env: Record<string, string>): Promise<string[]> {
   const { providerNetworks = footprints[settings.footprint].network.providerNetworks } = settings.neutron;
   const [name, network] = Object.entries(providerNetworks).find(([, { address }]) => address) ?? [];
+  const { flavors, images, networks } = settings.resources;
+  if (flavors ?? images ?? networks) return [];
   if (!hasServers(settings) || !name || !network?.address) return [];
   const subnet = subnetOf(network.address);
   const program = [join(__dirname, "first-server.py"), await guestImage()];

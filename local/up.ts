@@ -9,9 +9,19 @@ import { imagesOf } from "../settings/images";
 import { nodeNeeds } from "../settings/node-needs";
 import { type Settings, serviceNames } from "../settings/schema";
 import { authorityFile, trustCloud } from "./authorities";
+import { startCeph, usesLocalCeph } from "./ceph";
+import { startGateway, usesLocalGateway } from "./ceph/gateway";
+import { updateCephOverlays } from "./ceph/overlay";
 import { vendorCharts } from "./charts";
 import { writeClouds } from "./clouds";
-import { type Cluster, environment, kubeconfigOf, writeEnvironment } from "./environment";
+import {
+  type Cluster,
+  environment,
+  kubeconfigOf,
+  overlayFor,
+  overlays,
+  writeEnvironment,
+} from "./environment";
 import { exclusively } from "./exclusive";
 import { hasFakeDriver, leaveFakeDriver, renewOpenvswitch } from "./fake-servers";
 import { hasServers, howServersRun, prepareFirstServer } from "./first-server";
@@ -69,11 +79,13 @@ export function up(options: UpOptions): Promise<Record<string, string>> {
     const outputs = await stackOutputs(stack);
     await trustCloud(env);
     writeClouds(outputs);
+    const endpoints = outputs.endpoints as Record<string, string>;
+    if (local && endpoints.keystone && usesLocalGateway(settings))
+      await startGateway(endpoints.keystone, env);
     // Of several nodes none is the machine itself.
     const first = nodes.length === 1 ? await prepareFirstServer(settings, env) : [];
     console.log(`\nThe cloud is up after ${duration(start)}. Its endpoints:`);
-    for (const [service, url] of Object.entries(outputs.endpoints as Record<string, string>))
-      console.log(`  ${service.padEnd(12)}${url}`);
+    for (const [service, url] of Object.entries(endpoints)) console.log(`  ${service.padEnd(12)}${url}`);
     if (existsSync(authorityFile))
       console.log(`\nTo use a browser, import the CA certificate ${authorityFile}.`);
     console.log(`\nTry:\n  . .genestack/env\n  openstack token issue`);
@@ -97,6 +109,12 @@ async function prepareCluster(options: UpOptions): Promise<PreparedCluster> {
   if (options.overlay) env.GENESTACK_OVERLAY = options.overlay;
   const stack = { name: options.stack, env };
   await prepareStack(stack);
+  if (nodes.length > 1 && !options.overlay) {
+    // The overlay for Ceph is invalid if the stack no longer has Ceph.
+    updateCephOverlays(await stackSettings({ ...stack, env: { ...env, GENESTACK_OVERLAY: overlays } }));
+    env.GENESTACK_OVERLAY = overlayFor(nodes, env.GENESTACK_OVERLAY);
+    writeEnvironment(env);
+  }
   const settings = await stackSettings(stack);
   if (clusterOptions) await startLocalCluster(nodes, settings, clusterOptions);
   return { nodes, env, settings };
@@ -109,5 +127,6 @@ async function startLocalCluster(nodes: Node[], settings: Settings, options: Clu
   await startCluster(await buildImages(imagesOf(settings)), nodes, options);
   // Also those of services that `pulumi up` may add.
   await leadNames(settings.gateway ? hostsOf({ ...settings, services: serviceNames }) : []);
+  if (usesLocalCeph(settings)) await startCeph(settings);
   if (hasServers(settings)) console.log(`  ${howServersRun()}`);
 }

@@ -150,6 +150,144 @@ gateway.listener:
   default: All listeners that accept the routes
   example: https
 
+ceph:
+  description: An existing Ceph cluster for images, volumes, volume backups, instance disks and object storage.
+ceph.monitors:
+  description: Addresses of the monitors, on port 3300 or 6789. Setting them enables all four pools.
+  example: [10.0.0.1, 10.0.0.2, 10.0.0.3]
+ceph.images.enabled:
+  description: Whether Ceph stores images.
+  example: false
+ceph.images.secret:
+  description: Secret with the user's keyring under the key keyring.
+  example: glance-keyring
+ceph.volumes.enabled:
+  description: Whether Ceph stores volumes.
+  example: false
+ceph.volumes.secret:
+  description: Secret with the user's keyring under the key keyring.
+  example: cinder-keyring
+ceph.backups.enabled:
+  description: Whether Ceph stores volume backups. cinder.backup takes precedence.
+  example: false
+ceph.backups.secret:
+  description: Secret with the user's keyring under the key keyring.
+  example: cinder-backup-keyring
+ceph.instances.enabled:
+  description: Whether Ceph stores root and ephemeral disks.
+  example: false
+ceph.instances.secret:
+  description: Secret with the user's keyring under the key keyring.
+  example: nova-keyring
+ceph.objectStorage.url:
+  description: Public URL of an existing RADOS Gateway, which is added to the service catalog as Swift and S3.
+  example: https://objects.example.org
+ceph.objectStorage.internalUrl:
+  description: Its URL for pods, if that differs.
+  example: http://rook-ceph-rgw-objects.rook-ceph.svc
+
+resources:
+  description: OpenStack resources that the stack manages, by kind and name.
+resources.flavors.NAME.vcpus:
+  description: Virtual CPUs.
+  example: 2
+resources.flavors.NAME.ram:
+  description: Memory in MiB.
+  example: 4096
+resources.flavors.NAME.disk:
+  description: Root disk in GiB. With 0, instances boot from a volume.
+  example: 20
+resources.flavors.NAME.ephemeral:
+  description: Ephemeral disk in GiB.
+  example: 100
+resources.flavors.NAME.swap:
+  description: Swap disk in MiB.
+  example: 1024
+resources.flavors.NAME.extraSpecs:
+  description: Extra specs.
+  example: { "hw:cpu_policy": dedicated }
+resources.images.NAME.url:
+  description: URL of an uncompressed qcow2, raw or ISO file.
+  example: https://images.example.org/debian-13.qcow2
+resources.images.NAME.checksum:
+  description: SHA-256 or SHA-512 digest of that file.
+  example: "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
+resources.images.NAME.visibility:
+  description: Who can use the image.
+  example: community
+resources.images.NAME.minDisk:
+  description: Minimum root disk in GiB.
+  example: 8
+resources.images.NAME.minRam:
+  description: Minimum memory in MiB.
+  example: 512
+resources.images.NAME.properties:
+  description: Image properties. Quote versions and dates.
+  example: { os_distro: debian, os_version: "13" }
+resources.networks.NAME.physicalNetwork:
+  description: A name in neutron.providerNetworks.
+  example: physnet1
+resources.networks.NAME.vlan:
+  description: VLAN ID. Without one, the network is flat.
+  example: 100
+resources.networks.NAME.external:
+  description: Whether routers and floating IPs can use the network.
+  example: true
+resources.networks.NAME.shared:
+  description: Whether all projects can attach instances to it.
+  example: true
+resources.networks.NAME.subnets.NAME.cidr:
+  description: IPv4 or IPv6 network.
+  example: 203.0.113.0/24
+resources.networks.NAME.subnets.NAME.gateway:
+  description: Gateway address, or none. If unset, the first host address.
+  example: 203.0.113.254
+resources.networks.NAME.subnets.NAME.allocationPools:
+  description: Addresses that Neutron assigns. If unset, all but the gateway.
+  example: [{ start: 203.0.113.10, end: 203.0.113.200 }]
+resources.networks.NAME.subnets.NAME.dhcp:
+  description: Whether the subnet has DHCP.
+  example: false
+resources.networks.NAME.subnets.NAME.dnsServers:
+  description: DNS servers for instances.
+  example: [203.0.113.2]
+resources.volumeTypes.NAME.backend:
+  description: A name in cinder.backends, or ceph.
+  example: ceph
+resources.volumeTypes.NAME.description:
+  description: Description that users see.
+  example: Encrypted, three replicas
+resources.volumeTypes.NAME.encrypted:
+  description: Whether volumes are encrypted with LUKS. Needs Barbican.
+  example: true
+resources.volumeTypes.NAME.extraSpecs:
+  description: Extra specs.
+  example: { multiattach: "<is> True" }
+resources.aggregates.NAME.availabilityZone:
+  description: Availability zone of the aggregate's hosts.
+  example: az1
+resources.aggregates.NAME.hosts:
+  description: Names of compute nodes. If unset, you add and remove hosts by hand.
+  example: [compute-1, compute-2]
+resources.aggregates.NAME.metadata:
+  description: Aggregate metadata.
+  example: { ssd: true }
+resources.projects.NAME.description:
+  description: Description of the project, which is in the default domain.
+  example: Research department
+resources.projects.NAME.quotas.compute:
+  description: Limits on instances, cores, ram (MiB), key_pairs, server_groups and server_group_members. -1 is unlimited.
+  whole: true
+  example: { instances: 50, cores: 200 }
+resources.projects.NAME.quotas.volume:
+  description: Limits on volumes, gigabytes, snapshots, backups, backup_gigabytes and per_volume_gigabytes.
+  whole: true
+  example: { gigabytes: 5000 }
+resources.projects.NAME.quotas.network:
+  description: Limits on network, subnet, port, router, floatingip, security_group and security_group_rule.
+  whole: true
+  example: { floatingip: 10 }
+
 backup:
   description: Target, schedule and retention of the database backups.
 backup.target:

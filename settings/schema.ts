@@ -3,6 +3,8 @@ import { z } from "zod";
 import { patches } from "../components/chart/patch-settings";
 import { mebibytes } from "../components/infrastructure/resources";
 import { definitions } from "../components/openstack/definitions";
+import { resourceSettings } from "../components/resources/settings";
+import { cephSettings } from "../components/service/ceph-settings";
 import { hostName, storage } from "../components/service/settings";
 import { processors, size } from "../lib/quantities";
 import { backup, restore } from "./backup";
@@ -91,6 +93,8 @@ export const schema = z.strictObject({
   /** Whether databases, images, keys and vhosts stay when the stack is destroyed. */
   retainData: flag.default(true),
   services: z.array(z.enum(serviceNames)).default(defaultServices),
+  ceph: cephSettings,
+  resources: resourceSettings,
   /** How the databases are saved. */
   backup: backup.extend({ patches }).prefault({}),
   /** The saved data that the cloud is to have. */

@@ -1,5 +1,6 @@
 import { isIPv4 } from "node:net";
 import { isDeepStrictEqual } from "node:util";
+import { checkResources } from "../components/resources/check";
 import { UserError } from "../lib/error";
 import type { Footprint } from "./footprints";
 import type { Settings } from "./schema";
@@ -10,6 +11,7 @@ export function checkTogether(settings: Settings, footprint: Footprint): void {
   checkGateway(settings);
   checkInternalTls(settings);
   for (const service of installedServices(settings)) service.check?.({ settings, footprint });
+  checkResources({ settings, footprint });
   checkNodeLabels(settings);
   checkRegistryLogin(settings);
 }

@@ -7,7 +7,7 @@ export function addStackCommands(program: CliCommand): void {
     .command("check")
     .explain(
       "Check that the cluster meets a stack's requirements",
-      "Reads the cluster and the image registries. `pulumi up` runs the same checks.",
+      "Reads the cluster and the image registries, and tests Ceph from a temporary pod. `pulumi up` runs the same checks.",
       "Exits with 1 if a requirement is not met.",
     )
     .stackOption()
@@ -30,6 +30,20 @@ export function addStackCommands(program: CliCommand): void {
     .option("--markdown", "Print a comment for a pull request")
     .jsonOption()
     .runs(async () => (await import("../plan")).plan);
+
+  program
+    .command("verify")
+    .explain(
+      "Test the running cloud as a user",
+      "In a temporary project, calls every service, boots an instance and attaches a volume, then cleans up.",
+      "Needs only the kubeconfig. Exits with 1 if a step fails. See docs/verify.md.",
+    )
+    .option("--internal", "Use the internal endpoints instead of the public ones")
+    .option("--cacert <file>", "Also trust this CA certificate")
+    .option("--flavor <name>", "Boot with this public flavor instead of a temporary one")
+    .option("--timeout <seconds>", "How long each step may take. Default: 300")
+    .jsonOption()
+    .runs(async () => (await import("../verify")).verify);
 
   program
     .command("history")

@@ -7,6 +7,7 @@ import { tablesOf } from "../../releases/tables";
 import { skippedRelease } from "../../releases/upgrades";
 import { type CatalogueChange, catalogueChangesIn } from "./catalogue";
 import { type Change, type Difference, lastingName, serviceOf } from "./changes";
+import { type ResourceChange, resourceChangesIn } from "./resources";
 import { type Restart, restartIn } from "./restarts";
 
 /** What a change of a stack means, in the order of its weight. */
@@ -18,6 +19,7 @@ export interface Consequences {
   /** Services whose databases are brought to another release. */
   migrations: Migration[];
   catalogue: CatalogueChange[];
+  resources: ResourceChange[];
   restarts: Restart[];
   options: OptionChange[];
   images: { service: string; from: string; to: string }[];
@@ -55,6 +57,7 @@ export function consequencesOf({ changes, added, removed, encrypted = [] }: Diff
     ...{ added, removed },
     migrations: lasting.flatMap(migrationIn),
     catalogue: distinct(lasting.flatMap(catalogueChangesIn)),
+    resources: changes.flatMap(resourceChangesIn),
     restarts: lasting.flatMap(restartIn),
     options: distinct(lasting.flatMap(optionsIn)),
     images: distinct(lasting.flatMap(imagesIn)),

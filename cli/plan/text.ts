@@ -2,6 +2,7 @@ import { paint } from "../output";
 import type { CatalogueChange } from "./catalogue";
 import { type Change, lastingName } from "./changes";
 import type { Consequences, Migration, OptionChange } from "./consequences";
+import { resourceText } from "./resources";
 import type { Restart } from "./restarts";
 
 /** In this order, the weightiest first; a part without lines is left out. */
@@ -21,6 +22,7 @@ export function textOf(stack: string, found: Consequences, markdown = false): st
     ["Services to add", found.added],
     ["Database migrations, after a backup", found.migrations.map(migration)],
     ["Service catalog", found.catalogue.map(catalogueChange)],
+    ["Declared resources", found.resources.map(resourceText)],
     ["Restarts", restarts(found.restarts)],
     ["Options", options(found.options)],
     ["Images", found.images.map(({ service, from, to }) => `${service}: ${from} -> ${to}`)],

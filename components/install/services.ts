@@ -7,6 +7,8 @@ import type { Spec } from "../../settings/footprints";
 import { imageOf, releaseOf } from "../../settings/images";
 import type { ServiceName, Settings } from "../../settings/schema";
 import type { Backups } from "../backup";
+import type { CephCheck } from "../ceph/check";
+import { usedPools } from "../ceph/pools";
 import type { Cache, Database, GatewayReference, InternalAuthority, Queue } from "../infrastructure";
 import * as openstack from "../openstack";
 import { definitions } from "../openstack/definitions";
@@ -25,6 +27,8 @@ export interface Infrastructure {
   /** The CA for TLS between the services. Default: they do not use TLS. */
   internalTls?: InternalAuthority;
   gateway?: WayIn;
+  /** Services that use Ceph do not change until it has passed. */
+  ceph?: CephCheck;
 }
 
 export type Services = Partial<Record<ServiceName, OpenStackService>> & {
@@ -65,12 +69,14 @@ export function installServices(
 function commonArgs<Name extends ServiceName>(
   name: Name,
   { settings, footprint }: Spec,
-  { gateway, ...infrastructure }: Infrastructure,
+  { gateway, ceph, ...infrastructure }: Infrastructure,
 ): openstack.OpenStackServiceArgs<Config<Name>> {
   const { replicas = footprint.service, config, policies, unchecked, resources, patches } = settings[name];
   const [main, ...others] = exposures(name, settings, gateway?.reference);
+  const usesCeph = usedPools({ settings, footprint }).some(({ service }) => service === name);
   return {
     ...infrastructure,
+    ...(ceph && usesCeph && { uses: [ceph] }),
     ...(main?.[1] ?? { publicUrl: "" }),
     exposed: Object.fromEntries(others),
     routesAfter: gateway?.definitions,

@@ -2,7 +2,10 @@ import type { Settings } from "../../settings/schema";
 import type { KubeObject } from "../chart";
 import { type Kubectl, kubectlWith, NoCluster } from "../cluster/kubectl";
 import { namespacesOf } from "../infrastructure/namespace";
+import { keyringFindings } from "./ceph";
 import { readClusterDomains } from "./domain";
+import type { Finding } from "./finding";
+import { instanceDiskFindings } from "./instance-disks";
 import { type NetworkPlugin, networkPluginOf } from "./network-plugin";
 import { type Migration, migrationSelector, migrationsOf } from "./tables";
 
@@ -37,6 +40,8 @@ export interface Cluster {
   /** Keys of the Secret that belongs to the bucket with restore points; none where there is no such bucket, or Secret. */
   backupKeys: string[];
   migrations: Migration[];
+  /** Problems with `genestack:ceph`. They are found while reading, so that no keyring is kept. */
+  ceph?: Finding[];
   /** Whether we may make definitions and roles, as only an administrator of the cluster may. */
   mayManage: boolean;
 }
@@ -45,15 +50,8 @@ export interface Cluster {
  * Reads the current cluster with kubectl, which knows every way to log in to one; certificates and keys where the settings ask
  * for them.
  */
-export async function readCluster(
-  {
-    gateway,
-    backup,
-    monitoring,
-    nodes: roles,
-  }: Pick<Settings, "gateway" | "backup" | "monitoring" | "nodes">,
-  kubectl: Kubectl = kubectlWith(),
-): Promise<Cluster> {
+export async function readCluster(settings: Settings, kubectl: Kubectl = kubectlWith()): Promise<Cluster> {
+  const { gateway, backup, monitoring, nodes: roles } = settings;
   const [version, apis] = await Promise.all([
     json(kubectl, "get", "--raw=/version") as Promise<{ major: string; minor: string }>,
     json(kubectl, "get", "--raw=/apis").then(groupsIn),
@@ -120,6 +118,10 @@ export async function readCluster(
     certificates,
     pendingCertificates: pending,
     ...{ backupKeys, migrations },
+    ceph: [
+      ...(await keyringFindings(settings, kubectl)),
+      ...(await instanceDiskFindings(settings, daemonSets, kubectl)),
+    ],
     prometheusOperator,
     mayManage: may.trim() === "yes",
   };

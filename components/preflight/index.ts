@@ -29,6 +29,7 @@ export async function findingsOn(cluster: Cluster, chosen: Spec): Promise<Findin
     ...(cluster.mayManage ? [] : [unprivileged]),
     ...checkStorage(cluster, chosen),
     ...checkBackups(cluster, settings),
+    ...(cluster.ceph ?? []),
     ...checkTables(cluster.migrations, settings),
     ...checkUpgradePaths(cluster.migrations, settings),
     ...checkNodes(cluster, chosen),

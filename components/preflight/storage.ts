@@ -1,7 +1,7 @@
 import type { Spec } from "../../settings/footprints";
 import type { KubeObject } from "../chart";
 import type { FixedVolumes } from "../infrastructure/changes";
-import { usualStores } from "../openstack/glance/stores";
+import { storesOf } from "../openstack/glance/stores";
 import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
 
@@ -63,7 +63,7 @@ export function fixedVolumes({
 /** The volume of images, where they lie in files. */
 function images({ storageClasses, claims }: Pick<Cluster, "storageClasses" | "claims">, chosen: Chosen) {
   const { services, glance, storageClass } = chosen.settings;
-  const keepsFiles = Object.values(glance.stores ?? usualStores).some(({ type }) => type === "file");
+  const keepsFiles = Object.values(storesOf(chosen.settings)).some(({ type }) => type === "file");
   const isThere = claims.some(({ metadata }) => metadata.name === "glance-images");
   if (!services.includes("glance") || !keepsFiles || isThere) return [];
   const name = glance.storage?.storageClass ?? storageClass;
@@ -84,6 +84,6 @@ const unshared = ({ metadata: { name } }: KubeObject): Finding => ({
   what: `Glance needs a ReadWriteMany volume, which StorageClass ${name} does not support`,
   remedy:
     "set genestack:glance.storage.storageClass to a class with ReadWriteMany, such as NFS or CephFS; " +
-    "or store images elsewhere with genestack:glance.stores",
+    "or store images elsewhere with genestack:glance.stores, which may be {} with genestack:ceph",
   blocks: "a first update",
 });

@@ -1,6 +1,7 @@
 import { images, pinned } from "../../releases/images";
 import { releaseOf } from "../../releases/selection";
 import type { Component } from "../../releases/versions";
+import type { CephSettings } from "./ceph-settings";
 import type { Claim } from "./description";
 import type { ServiceSettings } from "./settings";
 
@@ -14,6 +15,7 @@ export interface CloudSettings extends Record<Component, ServiceSettings> {
   storageClass: string;
   retainData: boolean;
   nodeCertificates: boolean;
+  ceph: CephSettings;
   services: readonly string[];
   nodes: Record<"compute" | "network", { labels?: Record<string, string> }>;
 }

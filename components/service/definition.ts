@@ -54,6 +54,17 @@ export interface Endpoint {
   nodePort: number;
   /** Hostname under the cloud's domain. */
   host: string;
+  /** What `genestack verify` requests below its URL. Default: nothing. */
+  probe?: Probe;
+}
+
+/** A GET request that succeeds for a project member. */
+export interface Probe {
+  /** PROJECT stands for the project's ID. */
+  path: string;
+  headers?: Record<string, string>;
+  /** For an API that serves only administrators. */
+  asAdmin?: true;
 }
 
 /** A stack's settings while they are being checked: the top-level keys that are valid. */

@@ -52,7 +52,7 @@ function gatewayRules({ gateway, publicUrl }: Surroundings): Rules {
   return [{ port: publicUrl.startsWith("http:") ? envoy.http : envoy.https, namespace: envoy.namespace }];
 }
 
-function rulesOf(entry: Egress): Rules {
+export function rulesOf(entry: Egress): Rules {
   if (typeof entry === "number") return [{ port: entry }];
   if (Array.isArray(entry)) return [{ port: entry[0], endPort: entry[1] }];
   if ("namespace" in entry) return [{ port: entry.port, namespace: entry.namespace }];

@@ -44,11 +44,15 @@ export function trustingConfiguration(
   return Object.fromEntries(files);
 }
 
+export const serviceTrustVolume = (secret: string): Record<string, VolumeValues> => ({
+  "internal-tls": { path: folders.services, secret },
+});
+
 /** The authorities, for pods that are a client of any server. */
 export const trustVolumes = ({
   trust,
 }: NonNullable<Surroundings["internalTls"]>): Record<string, VolumeValues> => ({
-  "internal-tls": { path: folders.services, secret: trust.services },
+  ...serviceTrustVolume(trust.services),
   "database-tls": { path: folders.database, secret: trust.database },
 });
 

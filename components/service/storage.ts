@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Claim, Pod, ServiceDescription, Workload } from "./description";
+import type { Claim, Egress, Pod, ServiceDescription, Workload } from "./description";
 
 /* Storage that several services use, as settings name it, and what their pods need for it. Credentials are Secrets that
    the operator makes in the namespace of the services. */
@@ -33,7 +33,7 @@ export const cephPool = z.strictObject({
 export type CephPool = z.output<typeof cephPool>;
 
 /** Monitors, the older protocol's included, and the servers of the disks. */
-const cephPorts: Access["egress"] = [3300, 6789, [6800, 7568]];
+export const cephPorts: Egress[] = [3300, 6789, [6800, 7568]];
 
 /** Access to Ceph, and the path of its configuration, for a service and a name that is one of its own. */
 export function ceph(service: string, name: string, { user, secret, monitors }: CephPool) {
@@ -41,6 +41,7 @@ export function ceph(service: string, name: string, { user, secret, monitors }: 
   const keyring = `/etc/ceph-${name}`;
   return {
     file: `/etc/${service}/${file}`,
+    keyring: `${keyring}/keyring`,
     access: {
       texts: {
         [file]: `[global]\nmon_host = ${monitors.join(",")}\n[client.${user}]\nkeyring = ${keyring}/keyring\n`,
@@ -94,4 +95,12 @@ export const together = (all: Access[]): Access =>
 
 function distinct<Item>(items: Item[]): Item[] {
   return [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
+}
+
+/** Egress to RADOS Gateway. Policies see the pod's port, and Rook's gateway pods listen on 8080 behind their Service. */
+export function objectStorageEgress(url: string | undefined): Egress[] {
+  if (url === undefined) return [];
+  const port = endpointPort(url);
+  const [, namespace] = /^[^.]+\.([^.]+)\.svc(\.|$)/.exec(new URL(url).hostname) ?? [];
+  return namespace ? [port, { port: 8080, namespace }] : [port];
 }

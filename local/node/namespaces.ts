@@ -36,6 +36,9 @@ export const ownFolders = [
   "/var/log/libvirt",
 ];
 
+/** The machine's end of a node's link to the provider network. */
+const providerPort = ({ name }: Node): string => `${name}-ex`;
+
 const isInEtc = (folder: string): boolean => folder.startsWith("/etc/");
 
 /** Makes /etc read-only in the current mount namespace only. */
@@ -65,6 +68,7 @@ export const bootScript = (node: Node, nodes: Node[], readOnlyEtc = false): stri
     ...(readOnlyEtc ? readOnlyEtcScript : []),
     `hostname ${node.name}`,
     `ip link add eth0 type veth peer name ${node.name} netns "$2"`,
+    `ip link add ${network.provider.interface} up type veth peer name ${providerPort(node)} netns "$2"`,
     "ip link set lo up",
     `ip address add ${node.address}/24 dev eth0`,
     "ip link set eth0 up",
@@ -89,6 +93,7 @@ export async function boot(node: Node, nodes: Node[]): Promise<void> {
     const args = [node.folder, String(process.pid), join(bin, "pause")];
     startProcess(node.name, "unshare", [...namespaces, ...script, ...args]);
     await ready(node.name, 30, async () => executableOf(pidOf(node.name)!) === "pause");
+    await run("ip", ["link", "set", providerPort(node), "master", network.provider.bridge, "up"]);
   }
   await connect(node);
 }
@@ -137,6 +142,6 @@ export async function cutPower(node: Node): Promise<void> {
     await sleep(0.1);
   }
   // The kernel does it by itself, but takes its time, and the next start needs the name.
-  await attempt("ip", ["link", "delete", node.name]);
+  for (const link of [node.name, providerPort(node)]) await attempt("ip", ["link", "delete", link]);
   rmSync(node.socket, { force: true });
 }

@@ -24,7 +24,18 @@ export async function makeBridge(nodes: Node[]): Promise<void> {
     `fs.inotify.max_user_watches=${524288 * nodes.length}`,
   ])
     await attempt("sysctl", ["-qw", setting]);
-  if (nodes.some(({ isolated }) => isolated)) await run("nft", ["-f", "-"], { input: masquerade });
+  if (nodes.some(({ isolated }) => isolated)) {
+    await run("nft", ["-f", "-"], { input: masquerade });
+    await makeProviderBridge();
+  }
+}
+
+async function makeProviderBridge(): Promise<void> {
+  const { bridge, machine } = network.provider;
+  if (!existsSync(`/sys/class/net/${bridge}`))
+    await run("ip", ["link", "add", bridge, "address", "02:67:73:00:01:01", "type", "bridge"]);
+  await run("ip", ["address", "replace", machine, "dev", bridge]);
+  await run("ip", ["link", "set", bridge, "up"]);
 }
 
 /** What isolated nodes and their pods send out of the machine, goes out under its address, as that of the one node does. */
@@ -45,7 +56,7 @@ const ofOpenvswitch = ["ovs-netdev", "br-ex", "br-int", "o-hm0"];
 export async function removeNetwork(): Promise<void> {
   for (const name of ofOpenvswitch)
     if (existsSync(`/sys/class/net/${name}/tun_flags`)) await attempt("ip", ["link", "delete", name]);
-  for (const bridge of [network.podBridge, network.bridge])
+  for (const bridge of [network.podBridge, network.bridge, network.provider.bridge])
     for (const name of [...(await portsOf(bridge)), bridge]) await attempt("ip", ["link", "delete", name]);
   await attempt("ip", ["route", "delete", ...fallbackRoute]);
   await attempt("nft", ["delete", "table", "ip", network.bridge]);

@@ -25,6 +25,8 @@ export const network = {
   kubernetes: "10.96.0.1",
   /** The provider networks of `aio` and of the bare metal test, which have routes only while their bridges are up. */
   external: "172.24.4.0/23",
+  /** A second network between the machine and its isolated nodes, for instances. */
+  provider: { bridge: "genestack1", machine: "172.24.4.1/24", interface: "eth1" },
 } as const;
 
 /** One node: its processes, its addresses, its folder. */

@@ -29,8 +29,8 @@ export const processNames = (): string[] => (existsSync(pids) ? readdirSync(pids
 const EXECUTABLES =
   /^(kube|coredns|network-policy|object-store|docker-registry|containerd|containerd-shim-runc-v2|runc|pause)( \(deleted\))?$/;
 
-/** Servers, whose arguments are of no cluster, but who see the files of a container. */
-const SERVERS = /^qemu-system-/;
+/** Instances, their TPMs and Ceph: their arguments do not name the cluster, but their mounts do. */
+const SERVERS = /^(qemu-system-|swtpm|ceph-(mon|mgr|osd)|radosgw)/;
 
 /**
  * Pids of the processes of a cluster, or of one of its nodes, by its folder, which is in the arguments of each:

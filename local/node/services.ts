@@ -45,7 +45,7 @@ export async function startServices(isolated: boolean): Promise<void> {
   if (isolated) await apply(await startObjectStore(), "pulumi-kubernetes");
 }
 
-async function apply(objects: object[], manager = "kubectl"): Promise<void> {
+export async function apply(objects: object[], manager = "kubectl"): Promise<void> {
   const text = objects.map((object) => stringify(object)).join("---\n");
   const how = ["--server-side", "--force-conflicts", `--field-manager=${manager}`];
   const args = ["--kubeconfig", kubeconfig, "apply", ...how, "-f", "-"];

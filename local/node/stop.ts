@@ -26,6 +26,8 @@ export async function stopAll(nodes: Node[]): Promise<void> {
   // The API server drains open watches for up to a minute; nobody waits for them now. etcd goes after its client.
   await stopProcess("kube-apiserver", 3);
   await stopProcess("etcd");
+  // Each of them waits for the next one while it shuts down.
+  await inTurn(["radosgw", "ceph-osd", "ceph-mgr", "ceph-mon"]);
   await inTurn(processNames());
   await removeLeftovers();
 }

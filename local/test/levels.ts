@@ -46,7 +46,9 @@ export const standardSet = [
   "test/services/all.test.ts",
   "test/services/catalog.test.ts",
   "test/services/related.test.ts",
+  "test/e2e/1-image-contents.test.ts",
   "test/e2e/1-instance.test.ts",
   "test/e2e/1-least-privilege.test.ts",
+  "test/e2e/1-verify.test.ts",
   "test/e2e/5-restore-service.test.ts",
 ];

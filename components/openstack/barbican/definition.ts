@@ -2,7 +2,15 @@ import type { ServiceDefinition } from "../../service/definition";
 import { serviceSettings } from "../../service/settings";
 import { upstream } from "./upstream";
 
-export const endpoints = { api: { type: "key-manager", port: 9311, nodePort: 30311, host: "key-manager" } };
+export const endpoints = {
+  api: {
+    type: "key-manager",
+    port: 9311,
+    nodePort: 30311,
+    host: "key-manager",
+    probe: { path: "/v1/secrets" },
+  },
+};
 
 export const barbican = {
   name: "barbican",

@@ -121,6 +121,8 @@ function driver(name: string, chosen: VolumeBackend): Omit<Backend, "cachesImage
       return {
         options: {
           volume_driver: `${drivers}.rbd.RBDDriver`,
+          // Only names the keyring file: keyrings.ts.
+          rbd_cluster_name: name,
           rbd_pool: pool,
           rbd_user: user,
           rbd_ceph_conf: file,

@@ -10,7 +10,14 @@ import {
 import { upstream } from "./upstream";
 
 export const endpoints = {
-  api: { type: "block-storage", aliases: ["volumev3"], port: 8776, nodePort: 30776, host: "block-storage" },
+  api: {
+    type: "block-storage",
+    aliases: ["volumev3"],
+    port: 8776,
+    nodePort: 30776,
+    host: "block-storage",
+    probe: { path: "/volumes" },
+  },
 };
 
 export const cinder = {

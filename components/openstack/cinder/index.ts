@@ -18,6 +18,7 @@ import type { EnvValues } from "../../service/values";
 import { type Backend, backend, backendGroups, undeclaredBackends, type VolumeBackend } from "./backends";
 import { backup as backupTarget, type VolumeBackup } from "./backup";
 import { endpoints } from "./definition";
+import { withKeyrings } from "./keyrings";
 import { backendsOf, type CinderSpec, volumeBackupOf } from "./settings";
 
 /** `Given` is inferred: the configuration as it is written. */
@@ -37,7 +38,10 @@ export class Cinder<const Given = {}> extends OpenStackService {
     }
     super("Cinder", name, cinder(args), args, opts);
     if (Object.keys(args.backends).length === 0)
-      warn("Cinder has no volume backend: declare one in genestack:cinder.backends", this);
+      warn(
+        "Cinder has no volume backend: declare one in genestack:cinder.backends, or set genestack:ceph",
+        this,
+      );
   }
 
   static install({ args, opts, ...spec }: InstallContext<CinderSpec>): Cinder {
@@ -162,8 +166,10 @@ export function cinder({
   ]);
   const consumers = {
     scheduler: consumer([`${environment}/bin/cinder-scheduler`], { env: greenPool("database") }),
-    ...Object.fromEntries(names.map((name) => [`volume-${name}`, volumeService(name, made[name]!)])),
-    ...(target ? { backup: backupService(storage) } : {}),
+    ...Object.fromEntries(
+      names.map((name) => [`volume-${name}`, withKeyrings(volumeService(name, made[name]!), backends)]),
+    ),
+    ...(target ? { backup: withKeyrings(backupService(storage), backends) } : {}),
   };
   return {
     name: "cinder",

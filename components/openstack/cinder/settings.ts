@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { checkConfiguration, errorsOf, type Files, findingText } from "../../../releases/catalogue/check";
 import { releaseOf } from "../../../releases/selection";
+import { cephStorageName, nameClash, poolFor, secretUuidOf } from "../../service/ceph-settings";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { Draft } from "../../service/definition";
 import { serviceSettings } from "../../service/settings";
@@ -19,11 +20,19 @@ export type CinderSpec = CloudSpec<
   { volumes: Backends; backup: VolumeBackup }
 >;
 
-export const backendsOf = ({ settings, footprint }: Draft<CinderSpec>): Backends =>
-  settings.cinder?.backends ?? footprint?.volumes ?? {};
+/** Ceph is added as the default backend, so existing volumes stay usable. */
+export function backendsOf({ settings, footprint }: Draft<CinderSpec>): Backends {
+  const pool = poolFor("volumes", settings);
+  return {
+    ...(pool && { [cephStorageName]: { type: "rbd", ...pool, secretUuid: secretUuidOf(pool) } }),
+    ...(settings.cinder?.backends ?? footprint?.volumes),
+  };
+}
 
-export const volumeBackupOf = ({ settings, footprint }: CinderSpec): VolumeBackup =>
-  settings.cinder.backup ?? footprint.backup;
+export function volumeBackupOf({ settings, footprint }: CinderSpec): VolumeBackup {
+  const pool = poolFor("backups", settings);
+  return settings.cinder.backup ?? (pool ? { type: "rbd", ...pool } : footprint.backup);
+}
 
 /** Whether cinder-backup runs. */
 export const hasVolumeBackups = (spec: CinderSpec): boolean =>
@@ -53,11 +62,12 @@ export function wrongDriverOptions(draft: Draft<CinderSpec>): string[] {
   });
 }
 
-/** Backends that are enabled in the options, but missing from `backends`. */
+/** Backends that are enabled in the options, but missing from `backends`, or that are declared twice. */
 export function wrongBackends(draft: Draft<CinderSpec>): string[] {
-  const { config, unchecked } = draft.settings.cinder ?? {};
-  return Object.entries({ config, unchecked }).flatMap(([key, files]) => {
+  const { config, unchecked, backends } = draft.settings.cinder ?? {};
+  const undeclared = Object.entries({ config, unchecked }).flatMap(([key, files]) => {
     const wrong = undeclaredBackends(files, backendsOf(draft));
     return wrong ? [`genestack:cinder.${key}: ${wrong}`] : [];
   });
+  return [...undeclared, ...nameClash("volumes", draft.settings, "cinder.backends", backends)];
 }

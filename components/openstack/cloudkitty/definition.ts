@@ -5,7 +5,9 @@ import { serviceSettings } from "../../service/settings";
 import { prices } from "./prices";
 import { upstream } from "./upstream";
 
-export const endpoints = { api: { type: "rating", port: 8889, nodePort: 30889, host: "rating" } };
+export const endpoints = {
+  api: { type: "rating", port: 8889, nodePort: 30889, host: "rating", probe: { path: "/v1/info/config" } },
+};
 
 const settings = serviceSettings.extend({ prices: prices.optional() }).default({});
 

@@ -5,7 +5,9 @@ import type { ServiceDefinition } from "../../service/definition";
 import { hostName, serviceSettings } from "../../service/settings";
 import { upstream } from "./upstream";
 
-export const endpoints = { api: { type: "dns", port: 9001, nodePort: 30901, host: "dns" } };
+export const endpoints = {
+  api: { type: "dns", port: 9001, nodePort: 30901, host: "dns", probe: { path: "/v2/zones" } },
+};
 
 const settings = serviceSettings
   .extend({

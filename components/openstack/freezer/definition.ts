@@ -2,7 +2,9 @@ import type { ServiceDefinition } from "../../service/definition";
 import { serviceSettings } from "../../service/settings";
 import { upstream } from "./upstream";
 
-export const endpoints = { api: { type: "backup", port: 9090, nodePort: 30090, host: "backup" } };
+export const endpoints = {
+  api: { type: "backup", port: 9090, nodePort: 30090, host: "backup", probe: { path: "/v2/PROJECT/jobs" } },
+};
 
 export const freezer = {
   name: "freezer",

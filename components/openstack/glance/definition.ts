@@ -1,21 +1,21 @@
 import { z } from "zod";
+import { nameClash } from "../../service/ceph-settings";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
 import { storeNeeds } from "../../service/needs";
 import { serviceSettings, sharedStorage, webServers } from "../../service/settings";
 import { storageName } from "../../service/storage";
-import { imageStore, storeGroups, usualStores } from "./stores";
+import { imageStore, storeGroups, storesOf } from "./stores";
 import { upstream } from "./upstream";
 
-export const endpoints = { api: { type: "image", port: 9292, nodePort: 30292, host: "image" } };
+export const endpoints = {
+  api: { type: "image", port: 9292, nodePort: 30292, host: "image", probe: { path: "/v2/images" } },
+};
 
 const settings = serviceSettings
   .extend({
     storage: sharedStorage.optional(),
-    stores: z
-      .record(storageName, imageStore)
-      .refine((stores) => Object.keys(stores).length > 0, "at least one store")
-      .optional(),
+    stores: z.record(storageName, imageStore).optional(),
     webServers,
   })
   .default({});
@@ -32,11 +32,15 @@ export const glance = {
   upstream,
   backup: { disposable: ["glance-limits"], restorableAlone: true },
   optionDefaults: ({ settings }) => {
-    const { enabled_backends, groups } = storeGroups(settings.glance?.stores ?? usualStores);
+    const { enabled_backends, groups } = storeGroups(storesOf(settings));
     return { "glance-api.conf": { DEFAULT: { enabled_backends }, ...groups } };
   },
+  wrongSettings: ({ settings }) =>
+    settings.ceph && Object.keys(storesOf(settings)).length === 0
+      ? ["genestack:glance.stores: is {}, must be at least one store, unless genestack:ceph holds the images"]
+      : nameClash("images", settings, "glance.stores", settings.glance?.stores),
   imageNeeds: ({ settings }) =>
-    Object.entries(settings.glance.stores ?? {}).flatMap(([name, { type }]) =>
+    Object.entries(storesOf(settings)).flatMap(([name, { type }]) =>
       storeNeeds(`glance.stores.${name}`, "glance", type),
     ),
 } as const satisfies ServiceDefinition<GlanceSpec>;

@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { apiPorts } from "../../../releases/services";
 import { warn } from "../../chart/warn";
+import { poolFor } from "../../service/ceph-settings";
 import { sharedVolume } from "../../service/cloud-spec";
 import {
   type Configuration,
@@ -18,8 +19,8 @@ import { OpenStackService, type OpenStackServiceArgs } from "../../service/servi
 import { together } from "../../service/storage";
 import { endpoints, type GlanceSpec } from "./definition";
 import { openStoreWarnings, storesEgress } from "./egress";
-import { checkLocationsHidden, showsDirectUrl } from "./locations";
-import { home, type ImageStores, store, storeGroups, usualStores } from "./stores";
+import { checkLocationsHidden, servicesSetLocations, showsDirectUrl } from "./locations";
+import { home, type ImageStores, store, storeGroups, storesOf, usualStores } from "./stores";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface GlanceArgs<Given = {}> extends OpenStackServiceArgs<Checked<"glance", Given>> {
@@ -32,6 +33,8 @@ export interface GlanceArgs<Given = {}> extends OpenStackServiceArgs<Checked<"gl
   stores?: ImageStores;
   /** Private addresses of web servers from which users may import images, such as 10.1.2.3/32. Default: none. */
   webServers?: string[];
+  /** Whether Nova may register snapshots that it has cloned inside Ceph. Default: false. */
+  directSnapshots?: boolean;
 }
 
 /** Glance: images of disks. https://docs.openstack.org/glance/latest/ */
@@ -43,10 +46,16 @@ export class Glance<const Given = {}> extends OpenStackService {
   }
 
   static install({ settings, footprint, args, opts }: InstallContext<GlanceSpec>): Glance {
-    const { stores, storage, webServers } = settings.glance;
+    const { storage, webServers } = settings.glance;
     return new Glance(
       "glance",
-      { ...args("glance"), stores, storage: sharedVolume(footprint, storage), webServers },
+      {
+        ...args("glance"),
+        stores: storesOf(settings),
+        storage: sharedVolume(footprint, storage),
+        webServers,
+        directSnapshots: poolFor("instances", settings) !== undefined,
+      },
       opts,
     );
   }
@@ -94,6 +103,7 @@ export function glance({
   keystone,
   workers = 1,
   webServers,
+  directSnapshots,
   internalTls,
 }: Pick<
   GlanceArgs,
@@ -106,6 +116,7 @@ export function glance({
   | "policies"
   | "workers"
   | "webServers"
+  | "directSnapshots"
 > & {
   keystone?: { internalUrl: string };
   internalTls?: object;
@@ -114,6 +125,7 @@ export function glance({
   const isStandalone = release < "2026.2";
   const options = userOptions({ config: given, unchecked });
   checkLocationsHidden(stores, options, policies);
+  const acceptsLocations = directSnapshots && showsDirectUrl(stores, options);
   const keepsFiles = Object.values(stores).some(({ type }) => type === "file");
   const claims: Record<string, Claim> = keepsFiles ? { images: storage } : {};
   // No certificate has the address of a pod, so they speak to each other behind their proxies then.
@@ -146,6 +158,7 @@ export function glance({
         volumes: { ...volumes, ...(keepsFiles ? imageVolume : {}) },
       },
     },
+    ...(acceptsLocations && { policies: servicesSetLocations }),
     texts,
     claims,
     checksUpgrades: true,
@@ -190,6 +203,7 @@ export function glance({
           node_staging_uri: `file://${home}/staging`,
           // Lets Cinder clone an image in Ceph instead of copying it.
           show_image_direct_url: showsDirectUrl(stores, options),
+          ...(acceptsLocations && { show_multiple_locations: true }),
         },
         // A green thread per request, and one processor for all of them: few are in the database at once, others wait.
         database: { max_pool_size: 2, max_overflow: 4 },

@@ -44,6 +44,11 @@ export const showsDirectUrl = (stores: ImageStores, options: Groups): boolean =>
   Object.values(stores).some(({ type }) => type === "rbd") &&
   storeWithCredentials(stores, options) === undefined;
 
+/** With `show_multiple_locations`, users could otherwise point their image at the data of another (OSSN-0090). */
+export const servicesSetLocations = {
+  set_image_location: "rule:context_is_admin or (service_roles:service and project_id:%(project_id)s)",
+};
+
 /** As oslo.config reads a boolean. */
 const isTrue = (value: OptionValue | undefined): boolean =>
   typeof value !== "object" && /^["']?(true|1|on|yes)["']?$/i.test(String(value).trim());

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { isCidr } from "../../../lib/cidr";
+import { type CephSettings, cephStorageName, poolFor } from "../../service/ceph-settings";
 import { environmentName, type Groups } from "../../service/configuration";
 import { type Access, ceph, cephPool, s3, s3Bucket } from "../../service/storage";
 
@@ -30,6 +31,15 @@ export type ImageStores = Record<string, ImageStore>;
 
 /** Images lie in a file system, where nothing else is said. */
 export const usualStores: ImageStores = { file: { type: "file" } };
+
+/** The stores of a cloud. Ceph is added as the default one, so existing images stay readable. */
+export function storesOf(settings: { ceph?: CephSettings; glance?: { stores?: ImageStores } }): ImageStores {
+  const pool = poolFor("images", settings);
+  return {
+    ...(pool && { [cephStorageName]: { type: "rbd", ...pool } }),
+    ...(settings.glance?.stores ?? usualStores),
+  };
+}
 
 /** Where the volume of the service is, and everything that pods share by it. */
 export const home = "/var/lib/glance";

@@ -6,7 +6,15 @@ import { serviceSettings, sharedStorage } from "../../service/settings";
 import { measureStore } from "./stores";
 import { upstream } from "./upstream";
 
-export const endpoints = { api: { type: "metric", port: 8041, nodePort: 30041, host: "metric" } };
+export const endpoints = {
+  api: {
+    type: "metric",
+    port: 8041,
+    nodePort: 30041,
+    host: "metric",
+    probe: { path: "/v1/resource/generic" },
+  },
+};
 
 const settings = serviceSettings
   .extend({

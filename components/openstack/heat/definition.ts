@@ -5,7 +5,13 @@ import { serviceSettings, webServers } from "../../service/settings";
 import { upstream } from "./upstream";
 
 export const endpoints = {
-  api: { type: "orchestration", port: 8004, nodePort: 30004, host: "orchestration" },
+  api: {
+    type: "orchestration",
+    port: 8004,
+    nodePort: 30004,
+    host: "orchestration",
+    probe: { path: "/stacks" },
+  },
   cfn: { type: "cloudformation", port: 8000, nodePort: 30000, host: "cloudformation" },
 };
 

@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { horizonPlugins } from "../../../releases/services";
+import { objectStorageOrigin } from "../../service/ceph-settings";
 import { renderPolicies } from "../../service/configuration";
 import { type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
@@ -8,6 +9,7 @@ import { authorityFile } from "../../service/internal-tls";
 import { environment } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { portsOf } from "../../service/service-url";
+import { objectStorageEgress } from "../../service/storage";
 import { hasVolumeBackups } from "../cinder/settings";
 import type { KeystoneSpec } from "../keystone/settings";
 import { networkOf, type NeutronSpec } from "../neutron/settings";
@@ -21,6 +23,8 @@ export interface HorizonArgs<Given = {}> extends OpenStackServiceArgs<Checked<"h
   services: OpenStackService[];
   /** Names of Keystone's OpenID providers at which people may log in. Default: none. */
   identityProviders?: string[];
+  /** Internal URL of RADOS Gateway, without path. Default: there is none. */
+  objectStorage?: string;
   /** Whether cinder-backup runs. Default: false. */
   volumeBackups?: boolean;
   /** Whether instances have a noVNC console. Default: true. */
@@ -43,6 +47,7 @@ export class Horizon<const Given = {}> extends OpenStackService {
         ...args("horizon"),
         services: catalog,
         identityProviders: Object.keys(keystone.identityProviders ?? {}),
+        objectStorage: objectStorageOrigin(spec.settings),
         volumeBackups: hasVolumeBackups(spec),
         consoles: nova.console !== "none",
         network: services.includes("neutron") ? networkOf(spec) : undefined,
@@ -110,11 +115,12 @@ export function horizon({
   volumeBackups = false,
   consoles = true,
   network,
+  objectStorage,
   internalTls,
   release,
 }: Pick<
   HorizonArgs,
-  "namespace" | "publicUrl" | "identityProviders" | "volumeBackups" | "consoles" | "network"
+  "namespace" | "publicUrl" | "identityProviders" | "volumeBackups" | "consoles" | "network" | "objectStorage"
 > & {
   internalTls?: object;
   release?: string;
@@ -162,6 +168,7 @@ export function horizon({
     secrets: { "secret-key": "password" },
     migrations: {},
     texts: policyCopies(services),
+    egress: objectStorageEgress(objectStorage),
     peers: portsOf(services),
     config: config("horizon", {
       "local_settings.py": {

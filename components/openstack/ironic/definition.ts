@@ -8,7 +8,15 @@ import { networkOf, type NeutronSpec } from "../neutron/settings";
 import { agentImages, machineNetwork } from "./settings";
 import { upstream } from "./upstream";
 
-export const endpoints = { api: { type: "baremetal", port: 6385, nodePort: 30385, host: "baremetal" } };
+export const endpoints = {
+  api: {
+    type: "baremetal",
+    port: 6385,
+    nodePort: 30385,
+    host: "baremetal",
+    probe: { path: "/v1/nodes", headers: { "x-openstack-ironic-api-version": "1.80" } },
+  },
+};
 
 const settings = serviceSettings
   .extend({ agent: agentImages.optional(), network: machineNetwork.optional() })

@@ -3,7 +3,9 @@ import type { ServiceDefinition } from "../../service/definition";
 import { keystoneSettings, type KeystoneSpec, wrongDomainOptions, wrongProviders } from "./settings";
 import { upstream } from "./upstream";
 
-export const endpoints = { api: { type: "identity", port: 5000, nodePort: 30500, host: "identity" } };
+export const endpoints = {
+  api: { type: "identity", port: 5000, nodePort: 30500, host: "identity", probe: { path: "/auth/projects" } },
+};
 
 export const keystone = {
   name: "keystone",

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config as options } from "../../../releases/catalogue/types";
 import { images } from "../../../releases/images";
+import { objectStorageUser } from "../../service/ceph-settings";
 import { type Pod, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { keysPod } from "../../service/keys";
@@ -57,12 +58,12 @@ export class Keystone<const Given = {}> extends OpenStackService implements Iden
   }
 
   static install({ settings, args, opts, all, publicUrlOf }: InstallContext<KeystoneSpec>): Keystone {
-    const { services, keystone, imageRegistry } = settings;
+    const { services, keystone, imageRegistry, ceph } = settings;
     return new Keystone(
       "keystone",
       {
         ...args("keystone"),
-        services: [...services],
+        services: [...services, ...(ceph.objectStorage ? [objectStorageUser] : [])],
         clients: pulumi
           .output(all.then((clients) => clients.map(({ ready }) => ready)))
           .apply((ready) => ready.flat()),

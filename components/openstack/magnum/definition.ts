@@ -7,7 +7,13 @@ import type { OctaviaSpec } from "../octavia/settings";
 import { upstream } from "./upstream";
 
 export const endpoints = {
-  api: { type: "container-infra", port: 9511, nodePort: 30951, host: "container-infrastructure-management" },
+  api: {
+    type: "container-infra",
+    port: 9511,
+    nodePort: 30951,
+    host: "container-infrastructure-management",
+    probe: { path: "/clusters" },
+  },
 };
 
 const settings = serviceSettings.extend({ managementCluster: z.string().min(1).optional() }).default({});

@@ -7,7 +7,15 @@ import { serviceSettings } from "../../service/settings";
 import { type NovaSpec, runsLibvirt } from "../nova/settings";
 import { upstream } from "./upstream";
 
-export const endpoints = { api: { type: "instance-ha", port: 15868, nodePort: 30868, host: "instance-ha" } };
+export const endpoints = {
+  api: {
+    type: "instance-ha",
+    port: 15868,
+    nodePort: 30868,
+    host: "instance-ha",
+    probe: { path: "/segments", asAdmin: true as const },
+  },
+};
 
 const settings = serviceSettings.extend({ monitorsImage: z.string().min(1).optional() }).default({});
 

@@ -5,7 +5,9 @@ import type { Network } from "../ovn/network";
 import { networkOf, neutronSettings, type NeutronSpec } from "./settings";
 import { upstream } from "./upstream";
 
-export const endpoints = { api: { type: "network", port: 9696, nodePort: 30696, host: "network" } };
+export const endpoints = {
+  api: { type: "network", port: 9696, nodePort: 30696, host: "network", probe: { path: "/v2.0/networks" } },
+};
 
 const datapathNeeds: Record<Network["datapath"], NodeNeed> = {
   system: {

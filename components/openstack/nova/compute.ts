@@ -4,7 +4,9 @@ import type { Groups } from "../../service/configuration";
 import { consumer, type Workload } from "../../service/description";
 import { helperPath, helperVolume } from "../../service/helpers";
 import { environment, PROGRAMS, python } from "../../service/program";
+import type { CephPool } from "../../service/storage";
 import type { EnvValues } from "../../service/values";
+import { diskOptions, withCeph } from "./ceph";
 import { libvirt, nodeVolumes, readOnlySocket, socket } from "./libvirt";
 import {
   filesSidecar,
@@ -40,6 +42,8 @@ export interface LibvirtCompute extends z.output<typeof libvirtDriver> {
   image: string;
   /** UUIDs by which volumes in Ceph name its users -> Secrets with the key `keyring`. Default: none. */
   cephKeys?: Record<string, string>;
+  /** The pool for root and ephemeral disks. Default: they are files on the nodes. */
+  cephDisks?: CephPool;
   /** Cinder's backends of type `files`, whose volumes of the cluster lie on the one compute node. Default: none. */
   fileBackends?: string[];
   /** MiB of memory of each node that are no server's. Default: Nova's own, 512. */
@@ -214,7 +218,7 @@ function libvirtCompute(files: string[], compute: LibvirtCompute): Workload {
     ...(moves ? { sidecars: { files: filesSidecar } } : {}),
   });
   return {
-    ...workload,
+    ...withCeph(workload, compute),
     command: (workers) => ["sh", `${PROGRAMS}/nova-compute.sh`, ...workload.command(workers)],
   };
 }
@@ -249,6 +253,7 @@ export function computeOptions(compute: Compute): { DEFAULT: Groups[string] } {
         ...(compute.virtType === "auto" || compute.virtType === "qemu" ? { tb_cache_size: 32 } : {}),
         connection_uri: `qemu+unix:///system?socket=${socket}`,
         ...(serversMove(compute) ? migrationOptions : {}),
+        ...(compute.cephDisks && diskOptions(compute.cephDisks)),
       },
       os_vif_ovs: { ovsdb_connection: "unix:/run/openvswitch/db.sock" },
     },

@@ -11,7 +11,7 @@ import {
 import { upstream } from "./upstream";
 
 export const endpoints = {
-  api: { type: "compute", port: 8774, nodePort: 30774, host: "compute" },
+  api: { type: "compute", port: 8774, nodePort: 30774, host: "compute", probe: { path: "/servers" } },
   novncproxy: { port: 6080, nodePort: 30680, host: "novnc" },
 };
 

@@ -4,6 +4,7 @@ import { apiPorts } from "../../../releases/services";
 import { podNames } from "../../chart/stateful-set";
 import type { Credentials } from "../../infrastructure/credentials";
 import { untilListening } from "../../service/await-connections";
+import { poolFor } from "../../service/ceph-settings";
 import { environmentName } from "../../service/configuration";
 import { consumer, type Pod, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
@@ -18,6 +19,7 @@ import type { EnvValues } from "../../service/values";
 import { cephKeys, fileBackends } from "../cinder/backends";
 import { backendsOf } from "../cinder/settings";
 import { bareMetal } from "./bare-metal";
+import { diskAccess } from "./ceph";
 import { type Compute, type ComputeGroup, computeOptions, computeWorkloads, groupFiles } from "./compute";
 import { endpoints } from "./definition";
 import { consolePorts } from "./libvirt";
@@ -41,6 +43,8 @@ export interface NovaArgs<Given = {}> extends OpenStackServiceArgs<Checked<"nova
   bareMetal?: boolean;
   /** Whether Blazar reserves its hosts and servers. Default: false. */
   reservations?: boolean;
+  /** Whether a new cloud gets the flavors m1.tiny to m1.xlarge. Default: true. */
+  defaultFlavors?: boolean;
   /** Its agents ask for the instances' metadata. */
   neutron: { readonly metadataSecret: string; readonly metadataCredentials: Credentials };
 }
@@ -59,6 +63,7 @@ export class Nova<const Given = {}> extends OpenStackService {
       ...computeOf(spec),
       image: libvirtImageOf(spec.settings),
       cephKeys: cephKeys(backends),
+      cephDisks: poolFor("instances", spec.settings),
       fileBackends: fileBackends(backends),
       reservedMemory: spec.footprint.reservedMemory,
       iscsi: Object.values(backends).some(({ type }) => type === "lvm" || type === "driver"),
@@ -76,6 +81,7 @@ export class Nova<const Given = {}> extends OpenStackService {
         neutron: get("neutron"),
         bareMetal: services.includes("ironic"),
         reservations: services.includes("blazar"),
+        defaultFlavors: spec.settings.resources.flavors === undefined,
       },
       opts,
     );
@@ -124,7 +130,10 @@ export type NovaSurroundings = Pick<
   NovaArgs,
   "namespace" | "region" | "exposed" | "config" | "workers" | "replicas" | "patches"
 > &
-  Pick<NovaArgs, "compute" | "computeGroups" | "console" | "bareMetal" | "reservations"> & {
+  Pick<
+    NovaArgs,
+    "compute" | "computeGroups" | "console" | "bareMetal" | "reservations" | "defaultFlavors"
+  > & {
     keystone: Pick<IdentityService, "internalUrl">;
     neutron: Pick<NovaArgs["neutron"], "metadataSecret">;
     internalTls?: object;
@@ -235,10 +244,16 @@ export function nova(args: NovaSurroundings) {
       "online-migrations": { command: manage("db", "online_data_migrations") },
       // Those that come later, the scheduler finds by itself.
       "discover-hosts": { command: manage("cell_v2", "discover_hosts", "--verbose") },
-      flavors: {
-        command: seed("api_database", "flavors", pythonCommand("flavors.py", "/etc/nova/nova.conf", region)),
-        databases: ["nova_api"],
-      },
+      ...(args.defaultFlavors !== false && {
+        flavors: {
+          command: seed(
+            "api_database",
+            "flavors",
+            pythonCommand("flavors.py", "/etc/nova/nova.conf", region),
+          ),
+          databases: ["nova_api"],
+        },
+      }),
     },
     cronJobs: {
       archive,
@@ -254,6 +269,7 @@ export function nova(args: NovaSurroundings) {
     },
     overlays: { ...groupFiles(computeGroups), ...machines?.overlays },
     programFiles,
+    texts: isLibvirt && compute.cephDisks ? diskAccess(compute.cephDisks).access.texts : undefined,
     calls: ["glance", "placement", "neutron", "cinder", "barbican", ...(machines?.calls ?? [])],
     egress: console === "novnc" ? [consolePorts] : [],
     config: config("nova", {

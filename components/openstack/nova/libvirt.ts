@@ -1,5 +1,6 @@
 import type { Workload } from "../../service/description";
 import { programs } from "../../service/program";
+import { keyVolumes } from "./ceph";
 import type { LibvirtCompute } from "./compute";
 import { certificatesVolume, migrationNetworkEnv, serversMove } from "./migration";
 import { consoleVolume } from "./vencrypt";
@@ -34,7 +35,7 @@ export const nodeVolumes = {
  * node.
  */
 export function libvirt(args: LibvirtCompute, vencrypt: boolean): Workload {
-  const { image, virtType = "kvm", cephKeys = {}, fileBackends = [] } = args;
+  const { image, virtType = "kvm", fileBackends = [] } = args;
   // Cinder reads and writes the files of volumes as well: this is the group of the services' own user.
   const group = fileBackends.length > 0 ? ["42424"] : [];
   return {
@@ -72,12 +73,7 @@ export function libvirt(args: LibvirtCompute, vencrypt: boolean): Workload {
       ...(serversMove(args)
         ? { certificates: certificatesVolume, programs: programs("node-address.sh") }
         : {}),
-      ...Object.fromEntries(
-        Object.entries(cephKeys).map(([uuid, secret]) => [
-          `ceph-${uuid}`,
-          { path: `/ceph-keys/${uuid}`, secret },
-        ]),
-      ),
+      ...keyVolumes(args),
     },
   };
 }

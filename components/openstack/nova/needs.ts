@@ -1,11 +1,20 @@
 import { releaseOf } from "../../../releases/selection";
+import { poolFor } from "../../service/ceph-settings";
 import type { Configuration } from "../../service/configuration";
 import { type ImageNeed, need, type NodeNeed } from "../../service/needs";
 import { backendsOf } from "../cinder/settings";
 import { computeOf, type NovaSpec, runsLibvirt } from "./settings";
 
-export const imageNeeds = (spec: NovaSpec): ImageNeed[] =>
-  runsLibvirt(spec) ? [...volumeNeeds(spec), ...optionNeeds(spec)] : [];
+export function imageNeeds(spec: NovaSpec): ImageNeed[] {
+  if (!runsLibvirt(spec)) return [];
+  const disks = poolFor("instances", spec.settings) ? diskNeeds("ceph.instances") : [];
+  return [...disks, ...volumeNeeds(spec), ...optionNeeds(spec)];
+}
+
+const diskNeeds = (setting: string): ImageNeed[] => [
+  need(setting, "nova", "Ceph client", "instance disks in Ceph"),
+  need(setting, "libvirt", "QEMU's rbd driver", "instance disks in Ceph"),
+];
 
 function volumeNeeds(spec: NovaSpec): ImageNeed[] {
   if (!spec.settings.services.includes("cinder")) return [];
@@ -35,12 +44,7 @@ function optionNeeds({ settings }: NovaSpec): ImageNeed[] {
       ...(hasTpm
         ? swtpmImages.map((image) => need(setting("swtpm_enabled"), image, "swtpm", "emulated TPMs"))
         : []),
-      ...(disks === "rbd"
-        ? [
-            need(setting("images_type"), "nova", "Ceph client", "instance disks in Ceph"),
-            need(setting("images_type"), "libvirt", "QEMU's rbd driver", "instance disks in Ceph"),
-          ]
-        : []),
+      ...(disks === "rbd" ? diskNeeds(setting("images_type")) : []),
     ];
   });
 }

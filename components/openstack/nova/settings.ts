@@ -30,7 +30,10 @@ export const novaSettings = serviceSettings
 export type ComputeSettings = z.output<typeof compute>;
 
 export type NovaSpec = CinderSpec &
-  CloudSpec<{ nova: z.output<typeof novaSettings> }, { compute: ComputeSettings; reservedMemory: number }>;
+  CloudSpec<
+    { nova: z.output<typeof novaSettings>; resources: { flavors?: object } },
+    { compute: ComputeSettings; reservedMemory: number }
+  >;
 
 /** The compute driver and its nodes. */
 export function computeOf({ settings, footprint }: NovaSpec): ComputeSettings {

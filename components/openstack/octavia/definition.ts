@@ -4,7 +4,13 @@ import { amphoraImageOf, amphoraSecret, checkAmphorae, octaviaSettings, type Oct
 import { upstream } from "./upstream";
 
 export const endpoints = {
-  api: { type: "load-balancer", port: 9876, nodePort: 30976, host: "load-balancer" },
+  api: {
+    type: "load-balancer",
+    port: 9876,
+    nodePort: 30976,
+    host: "load-balancer",
+    probe: { path: "/v2/lbaas/loadbalancers" },
+  },
 };
 
 export const octavia = {

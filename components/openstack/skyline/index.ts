@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config as options } from "../../../releases/catalogue/types";
 import { skylinePages } from "../../../releases/services";
+import { objectStorageOrigin } from "../../service/ceph-settings";
 import type { Pod, ServiceDescription } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { authorityFile } from "../../service/internal-tls";
@@ -8,6 +9,7 @@ import { environment, portBehindProxy, PROGRAMS, pythonCommand } from "../../ser
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { originOf, portsOf } from "../../service/service-url";
 import { serviceDomain, serviceProject } from "../../service/shared-config";
+import { objectStorageEgress } from "../../service/storage";
 import { endpoints } from "./definition";
 import { nginxConfiguration } from "./nginx";
 
@@ -16,6 +18,8 @@ export interface SkylineArgs<Given = {}> extends OpenStackServiceArgs<Checked<"s
   keystone: IdentityService;
   /** The services that it shows. Its pods wait for them: nginx wants to know their addresses when it starts. */
   services: OpenStackService[];
+  /** Internal URL of RADOS Gateway, without path. Default: there is none. */
+  objectStorage?: string;
 }
 
 /** Skyline: a console in the browser, and an API for it. https://docs.openstack.org/skyline-apiserver/latest/ */
@@ -25,8 +29,12 @@ export class Skyline<const Given = {}> extends OpenStackService {
     super("Skyline", name, skyline(args), { ...args, after }, opts);
   }
 
-  static install({ args, opts, catalog }: InstallContext): Skyline {
-    return new Skyline("skyline", { ...args("skyline"), services: catalog }, opts);
+  static install({ args, opts, catalog, settings }: InstallContext): Skyline {
+    return new Skyline(
+      "skyline",
+      { ...args("skyline"), services: catalog, objectStorage: objectStorageOrigin(settings) },
+      opts,
+    );
   }
 }
 
@@ -56,9 +64,13 @@ export function skyline({
   config,
   keystone,
   services,
+  objectStorage,
   internalTls,
   release = "",
-}: Pick<SkylineArgs, "namespace" | "region" | "publicUrl" | "nodePort" | "workers" | "config"> & {
+}: Pick<
+  SkylineArgs,
+  "namespace" | "region" | "publicUrl" | "nodePort" | "workers" | "config" | "objectStorage"
+> & {
   internalTls?: object;
   release?: string;
   keystone: Pick<IdentityService, "internalUrl">;
@@ -69,12 +81,16 @@ export function skyline({
   const deployed = Object.fromEntries(
     Object.keys(urls).flatMap((type) => (skylinePages[type] ? [[type, skylinePages[type]]] : [])),
   );
+  if (objectStorage) deployed["object-store"] = "swift";
   const { service_mapping = deployed, nginx_prefix = "/api/openstack" } =
     config?.["skyline.yaml"]?.openstack ?? {};
   // The console knows which version it asks for.
   const paths = Object.entries(service_mapping).flatMap(([type, service]) =>
     urls[type] ? [[`${nginx_prefix}/${region.toLowerCase()}/${service}`, new URL(urls[type]).origin]] : [],
   );
+  const swift = service_mapping["object-store"];
+  if (objectStorage && swift)
+    paths.push([`${nginx_prefix}/${region.toLowerCase()}/${swift}`, `${objectStorage}/swift`]);
   // Since 2025.2 it passes the URL to SQLAlchemy, whose default driver is not installed.
   const dialect = release < "2025.2" ? "mysql" : "mysql+pymysql";
   return {
@@ -126,10 +142,12 @@ export function skyline({
     jobs: { "db-sync": { command: pythonCommand("skyline.py"), ...programs } },
     secrets: { keystone: "password", "secret-key": "password" },
     identity: { users: { skyline: { secret: "keystone", roles: ["admin"] } } },
+    egress: objectStorageEgress(objectStorage),
     peers: [apiPort, ...portsOf(services)],
     texts: {
       "nginx.conf": nginxConfiguration({
         ...{ ...files, workers, secure },
+        ...(objectStorage?.startsWith("https:") && { authority: "/etc/ssl/certs/ca-certificates.crt" }),
         ...(internalTls ? { port: portBehindProxy(files.port), authority: authorityFile } : {}),
         direct: nodePort !== undefined,
         api: originOf("skyline-api", apiPort, { namespace, internalTls }),

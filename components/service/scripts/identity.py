@@ -15,6 +15,7 @@ Entity = dict[str, Any]
 
 class Identity:
     def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+        self.session = session
         # A pod of Keystone's that is just replaced is no reason to fail.
         self._api = keystoneauth1.adapter.Adapter(
             session, endpoint_override=url, connect_retries=5, status_code_retries=5

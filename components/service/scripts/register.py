@@ -97,7 +97,8 @@ def ensure_service(identity, region, wanted):
     if known:
         service = known[0]
     else:
-        service = identity.create("service", type=wanted["type"], name=wanted["name"])
+        fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+        service = identity.create("service", **fields)
         log(f"created service {wanted['name']}")
     for surplus in known[1:]:
         identity.delete("service", surplus)

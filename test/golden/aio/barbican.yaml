@@ -757,7 +757,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-register-732b09450c44
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-register-12badc538db4
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -769,7 +769,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-register-732b09450c44
+  name: barbican-register-12badc538db4
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -919,7 +919,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-register-programs-03b32ca4be11
+                  name: barbican-register-programs-cb5e773432c2
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-6aa84cfeb14a
 apiVersion: v1
@@ -1353,7 +1353,7 @@ metadata:
   name: barbican-kek-programs-f1d052aadaeb
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-register-programs-03b32ca4be11
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-register-programs-cb5e773432c2
 apiVersion: v1
 data:
   administrator.py: |
@@ -1415,6 +1415,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1552,7 +1553,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1639,7 +1641,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-register-programs-03b32ca4be11
+  name: barbican-register-programs-cb5e773432c2
   namespace: openstack
 ---
 # kubernetes:core/v1:Service barbican-chart/Service/openstack/barbican-api

@@ -2014,7 +2014,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-69bb5378e0da
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-acd560c6ae97
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2026,7 +2026,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-69bb5378e0da
+  name: cinder-register-acd560c6ae97
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2176,7 +2176,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-register-programs-551fcce28001
+                  name: cinder-register-programs-b492d318f7c4
 ---
 # kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-f965aec2d9cb
 apiVersion: batch/v1
@@ -2909,7 +2909,7 @@ metadata:
   name: cinder-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-551fcce28001
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-b492d318f7c4
 apiVersion: v1
 data:
   administrator.py: |
@@ -2971,6 +2971,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -3108,7 +3109,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -3202,7 +3204,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-programs-551fcce28001
+  name: cinder-register-programs-b492d318f7c4
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-service-clean-programs-9cba104e0bce

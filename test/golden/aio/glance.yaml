@@ -1150,7 +1150,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-2692c0d275f7
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-7b5ab6418589
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1162,7 +1162,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-2692c0d275f7
+  name: glance-register-7b5ab6418589
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1312,7 +1312,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-register-programs-da80c2337480
+                  name: glance-register-programs-c898f5a871f8
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-conf-7d828bbe9182
 apiVersion: v1
@@ -1665,7 +1665,7 @@ metadata:
   name: glance-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-da80c2337480
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-c898f5a871f8
 apiVersion: v1
 data:
   administrator.py: |
@@ -1727,6 +1727,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1864,7 +1865,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1951,7 +1953,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-programs-da80c2337480
+  name: glance-register-programs-c898f5a871f8
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-seed-py-cd792aef1707

@@ -1473,7 +1473,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-675ed0968078
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-ecb355b02a26
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1485,7 +1485,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-675ed0968078
+  name: keystone-deregister-ecb355b02a26
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1667,7 +1667,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-deregister-programs-916f49a997a2
+                  name: keystone-deregister-programs-ef44cb6cc52c
         - emptyDir: {}
           name: state
 ---
@@ -2128,7 +2128,7 @@ metadata:
   name: keystone-conf-4e14a516fe5d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-916f49a997a2
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-ef44cb6cc52c
 apiVersion: v1
 data:
   administrator.py: |
@@ -2207,6 +2207,9 @@ data:
         for service in identity.list("service"):
             endpoints = identity.list("endpoint", service_id=service["id"])
             owners = owners_of(endpoints, namespace)
+            if service.get("description") == "genestack:ceph-rgw":
+                # It runs elsewhere, so its URLs do not identify it.
+                owners = {endpoint["region_id"]: "ceph-rgw" for endpoint in endpoints}
             is_deployed = any(owner in deployed for owner in owners.values())
             if is_deployed and region not in owners:
                 # Whoever looks for it finds it in the old region until it is in the new one.
@@ -2251,6 +2254,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -2297,7 +2301,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-programs-916f49a997a2
+  name: keystone-deregister-programs-ef44cb6cc52c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-fernet-setup-programs-f1d052aadaeb

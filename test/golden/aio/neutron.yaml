@@ -953,7 +953,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-81b1f978bd9a
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-3e89ed30000c
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -965,7 +965,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-81b1f978bd9a
+  name: neutron-register-3e89ed30000c
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1115,7 +1115,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-register-programs-01d693a1d5ed
+                  name: neutron-register-programs-5d31cb2d3e96
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-1f9ddcb9a90e
 apiVersion: v1
@@ -1876,7 +1876,7 @@ metadata:
   name: neutron-ovn-repair-programs-61795b5132f2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-01d693a1d5ed
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-5d31cb2d3e96
 apiVersion: v1
 data:
   administrator.py: |
@@ -1938,6 +1938,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -2075,7 +2076,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -2160,7 +2162,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-programs-01d693a1d5ed
+  name: neutron-register-programs-5d31cb2d3e96
   namespace: openstack
 ---
 # kubernetes:core/v1:Service neutron-chart/Service/openstack/neutron-api

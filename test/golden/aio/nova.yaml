@@ -4529,7 +4529,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-a6b2e9ba1436
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-a5324ea74447
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4541,7 +4541,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-a6b2e9ba1436
+  name: nova-register-a5324ea74447
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4691,7 +4691,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-register-programs-0d579217fa80
+                  name: nova-register-programs-931f1525d307
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-e3b0c44298fc
 apiVersion: v1
@@ -6074,7 +6074,7 @@ metadata:
   name: nova-node-certificates-programs-fd84c98f4acf
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-0d579217fa80
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-931f1525d307
 apiVersion: v1
 data:
   administrator.py: |
@@ -6136,6 +6136,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -6273,7 +6274,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -6358,7 +6360,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-programs-0d579217fa80
+  name: nova-register-programs-931f1525d307
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scheduler-conf-5fd39041693f

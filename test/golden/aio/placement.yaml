@@ -459,7 +459,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-register-d61c1944357f
+# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-register-fba32e788460
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -471,7 +471,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-register-d61c1944357f
+  name: placement-register-fba32e788460
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -621,7 +621,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: placement-register-programs-9671a4910bf3
+                  name: placement-register-programs-e7600487da99
 ---
 # kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-6aa84cfeb14a
 apiVersion: v1
@@ -870,7 +870,7 @@ metadata:
   name: placement-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-register-programs-9671a4910bf3
+# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-register-programs-e7600487da99
 apiVersion: v1
 data:
   administrator.py: |
@@ -932,6 +932,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1069,7 +1070,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1156,7 +1158,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-register-programs-9671a4910bf3
+  name: placement-register-programs-e7600487da99
   namespace: openstack
 ---
 # kubernetes:core/v1:Service placement-chart/Service/openstack/placement-api

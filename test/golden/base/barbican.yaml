@@ -757,7 +757,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-register-3ef9aad36128
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-register-8d9919c2a2a6
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -769,7 +769,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-register-3ef9aad36128
+  name: barbican-register-8d9919c2a2a6
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -919,7 +919,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-register-programs-3de41f0071e3
+                  name: barbican-register-programs-1844e2de60ed
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-6aa84cfeb14a
 apiVersion: v1
@@ -1353,7 +1353,7 @@ metadata:
   name: barbican-kek-programs-f1d052aadaeb
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-register-programs-3de41f0071e3
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-register-programs-1844e2de60ed
 apiVersion: v1
 data:
   administrator.py: |
@@ -1415,6 +1415,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1552,7 +1553,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1639,7 +1641,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-register-programs-3de41f0071e3
+  name: barbican-register-programs-1844e2de60ed
   namespace: openstack
 ---
 # kubernetes:core/v1:Service barbican-chart/Service/openstack/barbican-api

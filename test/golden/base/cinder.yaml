@@ -1518,7 +1518,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-167d707d3f12
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-53a32dad2e88
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1530,7 +1530,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-167d707d3f12
+  name: cinder-register-53a32dad2e88
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1680,7 +1680,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-register-programs-948d93fb114a
+                  name: cinder-register-programs-3b75ec2dd91f
 ---
 # kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-2ce01a734ac3
 apiVersion: batch/v1
@@ -2363,7 +2363,7 @@ metadata:
   name: cinder-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-948d93fb114a
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-3b75ec2dd91f
 apiVersion: v1
 data:
   administrator.py: |
@@ -2425,6 +2425,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -2562,7 +2563,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -2656,7 +2658,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-programs-948d93fb114a
+  name: cinder-register-programs-3b75ec2dd91f
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-service-clean-programs-9cba104e0bce

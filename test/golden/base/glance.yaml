@@ -1138,7 +1138,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-eef9e5f2e7fa
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-d416446ecb05
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1150,7 +1150,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-eef9e5f2e7fa
+  name: glance-register-d416446ecb05
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1300,7 +1300,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-register-programs-68b2af5549cd
+                  name: glance-register-programs-640e6e76e585
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-conf-7385c378a054
 apiVersion: v1
@@ -1653,7 +1653,7 @@ metadata:
   name: glance-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-68b2af5549cd
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-640e6e76e585
 apiVersion: v1
 data:
   administrator.py: |
@@ -1715,6 +1715,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1852,7 +1853,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1939,7 +1941,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-programs-68b2af5549cd
+  name: glance-register-programs-640e6e76e585
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-seed-py-cd792aef1707

@@ -1499,7 +1499,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-eb24caa28ec7
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-7d05c94da4f6
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1511,7 +1511,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-register-eb24caa28ec7
+  name: heat-register-7d05c94da4f6
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1672,7 +1672,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-register-programs-f86e00752229
+                  name: heat-register-programs-a660d8e8ba1b
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-6aa84cfeb14a
 apiVersion: v1
@@ -2488,7 +2488,7 @@ metadata:
   name: heat-policy-yaml-39d75b590d1b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-register-programs-f86e00752229
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-register-programs-a660d8e8ba1b
 apiVersion: v1
 data:
   administrator.py: |
@@ -2550,6 +2550,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -2687,7 +2688,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -2793,7 +2795,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-register-programs-f86e00752229
+  name: heat-register-programs-a660d8e8ba1b
   namespace: openstack
 ---
 # kubernetes:core/v1:Service heat-chart/Service/openstack/heat-api

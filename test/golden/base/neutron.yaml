@@ -955,7 +955,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-68351237ac9f
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-03783172432a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -967,7 +967,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-68351237ac9f
+  name: neutron-register-03783172432a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1117,7 +1117,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-register-programs-a2503975ddde
+                  name: neutron-register-programs-244177017bc7
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-1f9ddcb9a90e
 apiVersion: v1
@@ -1878,7 +1878,7 @@ metadata:
   name: neutron-ovn-repair-programs-61795b5132f2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-a2503975ddde
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-244177017bc7
 apiVersion: v1
 data:
   administrator.py: |
@@ -1940,6 +1940,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -2077,7 +2078,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -2162,7 +2164,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-programs-a2503975ddde
+  name: neutron-register-programs-244177017bc7
   namespace: openstack
 ---
 # kubernetes:core/v1:Service neutron-chart/Service/openstack/neutron-api

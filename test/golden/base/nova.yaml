@@ -4613,7 +4613,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-538823058cbd
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-9ee6452cd85e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4625,7 +4625,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-538823058cbd
+  name: nova-register-9ee6452cd85e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4775,7 +4775,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-register-programs-f91b7a978ec9
+                  name: nova-register-programs-bd9f94932b62
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-e3b0c44298fc
 apiVersion: v1
@@ -6349,7 +6349,7 @@ metadata:
   name: nova-node-certificates-programs-fd84c98f4acf
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-f91b7a978ec9
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-bd9f94932b62
 apiVersion: v1
 data:
   administrator.py: |
@@ -6411,6 +6411,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -6548,7 +6549,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -6633,7 +6635,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-programs-f91b7a978ec9
+  name: nova-register-programs-bd9f94932b62
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scheduler-conf-84fc0f6a9913

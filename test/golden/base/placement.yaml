@@ -459,7 +459,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-register-d3e0cc7b7b07
+# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-register-bd5c54a8f68a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -471,7 +471,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-register-d3e0cc7b7b07
+  name: placement-register-bd5c54a8f68a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -621,7 +621,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: placement-register-programs-03b6f690bd98
+                  name: placement-register-programs-13ad272aa764
 ---
 # kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-6aa84cfeb14a
 apiVersion: v1
@@ -870,7 +870,7 @@ metadata:
   name: placement-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-register-programs-03b6f690bd98
+# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-register-programs-13ad272aa764
 apiVersion: v1
 data:
   administrator.py: |
@@ -932,6 +932,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1069,7 +1070,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1156,7 +1158,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-register-programs-03b6f690bd98
+  name: placement-register-programs-13ad272aa764
   namespace: openstack
 ---
 # kubernetes:core/v1:Service placement-chart/Service/openstack/placement-api

@@ -741,7 +741,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-67e657c65c7e
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-343f60791489
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -753,7 +753,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-register-67e657c65c7e
+  name: skyline-register-343f60791489
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -903,7 +903,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-register-programs-6b0ae7df68e0
+                  name: skyline-register-programs-b61aadb46528
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-c0286e96b3b1
 apiVersion: v1
@@ -1320,7 +1320,7 @@ metadata:
   name: skyline-py-ccca3ccb8802
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-6b0ae7df68e0
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-b61aadb46528
 apiVersion: v1
 data:
   administrator.py: |
@@ -1382,6 +1382,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1519,7 +1520,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1593,7 +1595,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-register-programs-6b0ae7df68e0
+  name: skyline-register-programs-b61aadb46528
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-yaml-698fb678fa63

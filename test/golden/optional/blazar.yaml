@@ -955,7 +955,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-register-cf36c249e0d4
+# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-register-7d77e8e87b70
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -967,7 +967,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-register-cf36c249e0d4
+  name: blazar-register-7d77e8e87b70
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1117,7 +1117,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-register-programs-ef83596ff80a
+                  name: blazar-register-programs-d58143deda1d
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-7e5006c3789f
 apiVersion: v1
@@ -1650,7 +1650,7 @@ metadata:
   name: blazar-pool-programs-906465e31596
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-register-programs-ef83596ff80a
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-register-programs-d58143deda1d
 apiVersion: v1
 data:
   administrator.py: |
@@ -1712,6 +1712,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1849,7 +1850,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1934,7 +1936,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-register-programs-ef83596ff80a
+  name: blazar-register-programs-d58143deda1d
   namespace: openstack
 ---
 # kubernetes:core/v1:Service blazar-chart/Service/openstack/blazar-api

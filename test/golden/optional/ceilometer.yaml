@@ -580,7 +580,7 @@ spec:
     kind: Deployment
     name: ceilometer-notification
 ---
-# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-register-4a7171f0cf9a
+# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-register-4ae96712bad8
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -592,7 +592,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-register-4a7171f0cf9a
+  name: ceilometer-register-4ae96712bad8
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -742,7 +742,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-register-programs-f7a11227715d
+                  name: ceilometer-register-programs-2ae69be56c10
 ---
 # kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-resources-75e6a1d67ec8
 apiVersion: batch/v1
@@ -1493,7 +1493,7 @@ metadata:
   name: ceilometer-polling-yaml-592d3de2a2ec
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-register-programs-f7a11227715d
+# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-register-programs-2ae69be56c10
 apiVersion: v1
 data:
   administrator.py: |
@@ -1555,6 +1555,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1692,7 +1693,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1766,7 +1768,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-register-programs-f7a11227715d
+  name: ceilometer-register-programs-2ae69be56c10
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-resources-py-70bfc3dddbde

@@ -724,7 +724,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-register-28a265c7f65c
+# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-register-0a05e783a336
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -736,7 +736,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-register-28a265c7f65c
+  name: cloudkitty-register-0a05e783a336
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -886,7 +886,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-register-programs-3c5bda223dd7
+                  name: cloudkitty-register-programs-de6209459dcb
 ---
 # kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-storage-init-e171c67454c8
 apiVersion: batch/v1
@@ -1696,7 +1696,7 @@ metadata:
   name: cloudkitty-processor-programs-3a7560518def
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-register-programs-3c5bda223dd7
+# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-register-programs-de6209459dcb
 apiVersion: v1
 data:
   administrator.py: |
@@ -1758,6 +1758,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1895,7 +1896,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1980,7 +1982,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-register-programs-3c5bda223dd7
+  name: cloudkitty-register-programs-de6209459dcb
   namespace: openstack
 ---
 # kubernetes:core/v1:Service cloudkitty-chart/Service/openstack/cloudkitty-api

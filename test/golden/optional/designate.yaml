@@ -1441,7 +1441,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-register-139b2dc3c67d
+# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-register-c794ce630fd4
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1453,7 +1453,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-register-139b2dc3c67d
+  name: designate-register-c794ce630fd4
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1603,7 +1603,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-register-programs-a6025ecc1834
+                  name: designate-register-programs-6f7be6487d58
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-6aa84cfeb14a
 apiVersion: v1
@@ -2341,7 +2341,7 @@ metadata:
   name: designate-producer-programs-b0d7df6cf21d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-register-programs-a6025ecc1834
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-register-programs-6f7be6487d58
 apiVersion: v1
 data:
   administrator.py: |
@@ -2403,6 +2403,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -2540,7 +2541,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -2627,7 +2629,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-register-programs-a6025ecc1834
+  name: designate-register-programs-6f7be6487d58
   namespace: openstack
 ---
 # kubernetes:core/v1:Service designate-chart/Service/openstack/designate-api

@@ -471,7 +471,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job freezer-chart/Job/openstack/freezer-register-479102f90373
+# kubernetes:batch/v1:Job freezer-chart/Job/openstack/freezer-register-45a3099719a3
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -483,7 +483,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-register-479102f90373
+  name: freezer-register-45a3099719a3
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -633,7 +633,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-register-programs-9cd27065a4f1
+                  name: freezer-register-programs-91539668400c
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-conf-722613035d14
 apiVersion: v1
@@ -940,7 +940,7 @@ metadata:
   name: freezer-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-register-programs-9cd27065a4f1
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-register-programs-91539668400c
 apiVersion: v1
 data:
   administrator.py: |
@@ -1002,6 +1002,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1139,7 +1140,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1226,7 +1228,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-register-programs-9cd27065a4f1
+  name: freezer-register-programs-91539668400c
   namespace: openstack
 ---
 # kubernetes:core/v1:Service freezer-chart/Service/openstack/freezer-api

@@ -688,7 +688,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-register-749266e72b56
+# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-register-daac9517d63a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -700,7 +700,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-register-749266e72b56
+  name: gnocchi-register-daac9517d63a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -850,7 +850,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-register-programs-9a506382a61d
+                  name: gnocchi-register-programs-ce851bf64fdf
 ---
 # kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-store-upgrade-5e3a7ab41030
 apiVersion: batch/v1
@@ -1392,7 +1392,7 @@ metadata:
   name: gnocchi-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-register-programs-9a506382a61d
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-register-programs-ce851bf64fdf
 apiVersion: v1
 data:
   administrator.py: |
@@ -1454,6 +1454,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1591,7 +1592,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1678,7 +1680,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-register-programs-9a506382a61d
+  name: gnocchi-register-programs-ce851bf64fdf
   namespace: openstack
 ---
 # kubernetes:core/v1:PersistentVolumeClaim gnocchi-chart/PersistentVolumeClaim/openstack/gnocchi-measures

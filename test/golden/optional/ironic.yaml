@@ -1158,7 +1158,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-register-f5732b0c0f4a
+# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-register-b087149f0bc0
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1170,7 +1170,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-register-f5732b0c0f4a
+  name: ironic-register-b087149f0bc0
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1320,7 +1320,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-register-programs-85f6c84c4b52
+                  name: ironic-register-programs-635daf05659a
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-f3c58d807df5
 apiVersion: v1
@@ -1863,7 +1863,7 @@ metadata:
   name: ironic-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-register-programs-85f6c84c4b52
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-register-programs-635daf05659a
 apiVersion: v1
 data:
   administrator.py: |
@@ -1925,6 +1925,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -2062,7 +2063,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -2147,7 +2149,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-register-programs-85f6c84c4b52
+  name: ironic-register-programs-635daf05659a
   namespace: openstack
 ---
 # kubernetes:core/v1:Service ironic-chart/Service/openstack/ironic-api

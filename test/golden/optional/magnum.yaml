@@ -706,7 +706,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-register-cf7466de5121
+# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-register-f08b83f9676d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -718,7 +718,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-register-cf7466de5121
+  name: magnum-register-f08b83f9676d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -879,7 +879,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-register-programs-b1905ed93677
+                  name: magnum-register-programs-233cb20f5b88
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-7e5006c3789f
 apiVersion: v1
@@ -1495,7 +1495,7 @@ metadata:
   name: magnum-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-register-programs-b1905ed93677
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-register-programs-233cb20f5b88
 apiVersion: v1
 data:
   administrator.py: |
@@ -1557,6 +1557,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1694,7 +1695,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1787,7 +1789,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-register-programs-b1905ed93677
+  name: magnum-register-programs-233cb20f5b88
   namespace: openstack
 ---
 # kubernetes:core/v1:Service magnum-chart/Service/openstack/magnum-api

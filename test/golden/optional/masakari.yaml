@@ -1075,7 +1075,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-register-dbf3c8cbf4c8
+# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-register-85a7d9d63ab1
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1087,7 +1087,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-register-dbf3c8cbf4c8
+  name: masakari-register-85a7d9d63ab1
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1248,7 +1248,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-register-programs-0bf55f202ac0
+                  name: masakari-register-programs-708eccd419e5
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-6aa84cfeb14a
 apiVersion: v1
@@ -1910,7 +1910,7 @@ metadata:
   name: masakari-policy-yaml-581820935145
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-register-programs-0bf55f202ac0
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-register-programs-708eccd419e5
 apiVersion: v1
 data:
   administrator.py: |
@@ -1972,6 +1972,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -2109,7 +2110,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -2204,7 +2206,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-register-programs-0bf55f202ac0
+  name: masakari-register-programs-708eccd419e5
   namespace: openstack
 ---
 # kubernetes:core/v1:Service masakari-chart/Service/openstack/masakari-api

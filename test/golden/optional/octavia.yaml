@@ -775,7 +775,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job octavia-chart/Job/openstack/octavia-register-e091e45010cb
+# kubernetes:batch/v1:Job octavia-chart/Job/openstack/octavia-register-f5e084fcea5a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -787,7 +787,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-register-e091e45010cb
+  name: octavia-register-f5e084fcea5a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -937,7 +937,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-register-programs-6f711738ed79
+                  name: octavia-register-programs-0b9f3cbcfaf0
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-caa79f831b32
 apiVersion: v1
@@ -1395,7 +1395,7 @@ metadata:
   name: octavia-policy-yaml-36f8e7e749ea
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-register-programs-6f711738ed79
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-register-programs-0b9f3cbcfaf0
 apiVersion: v1
 data:
   administrator.py: |
@@ -1457,6 +1457,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1594,7 +1595,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1679,7 +1681,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-register-programs-6f711738ed79
+  name: octavia-register-programs-0b9f3cbcfaf0
   namespace: openstack
 ---
 # kubernetes:core/v1:Service octavia-chart/Service/openstack/octavia-api

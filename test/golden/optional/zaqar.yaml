@@ -833,7 +833,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job zaqar-chart/Job/openstack/zaqar-register-979c557fcc45
+# kubernetes:batch/v1:Job zaqar-chart/Job/openstack/zaqar-register-d6a90a445ef4
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -845,7 +845,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-register-979c557fcc45
+  name: zaqar-register-d6a90a445ef4
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -995,7 +995,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: zaqar-register-programs-2fb50acf9392
+                  name: zaqar-register-programs-8b1a3aa2c07a
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-7421ad3bd4f8
 apiVersion: v1
@@ -1281,7 +1281,7 @@ metadata:
   name: zaqar-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-register-programs-2fb50acf9392
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-register-programs-8b1a3aa2c07a
 apiVersion: v1
 data:
   administrator.py: |
@@ -1343,6 +1343,7 @@ data:
 
     class Identity:
         def __init__(self, session: keystoneauth1.session.Session, url: str) -> None:
+            self.session = session
             # A pod of Keystone's that is just replaced is no reason to fail.
             self._api = keystoneauth1.adapter.Adapter(
                 session, endpoint_override=url, connect_retries=5, status_code_retries=5
@@ -1480,7 +1481,8 @@ data:
         if known:
             service = known[0]
         else:
-            service = identity.create("service", type=wanted["type"], name=wanted["name"])
+            fields = {key: wanted[key] for key in ("type", "name", "description") if key in wanted}
+            service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
             identity.delete("service", surplus)
@@ -1567,7 +1569,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-register-programs-2fb50acf9392
+  name: zaqar-register-programs-8b1a3aa2c07a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-sh-2f95c1f9896c

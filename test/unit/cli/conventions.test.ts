@@ -77,7 +77,7 @@ test("Every command that has a result takes --json", () => {
   // One prints JSON anyway, and the other a script. Fault injection has no result.
   assert.deepEqual(
     names.filter((name) => !name.startsWith("local node ")),
-    ["images contents", "completion"],
+    ["images contents", "local ceph", "completion"],
   );
 });
 

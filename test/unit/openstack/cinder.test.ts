@@ -103,7 +103,13 @@ test("Ceph is found by its monitors, and the keyring is mounted where it is used
   );
   assert.deepEqual(
     holders.map(([name, { volumes }]) => [name, volumes!["ceph-rbd"]!.path]),
-    [["volume-rbd", "/etc/ceph-rbd"]],
+    // The source of a migration attaches its target.
+    ["rbd", "lvm", "nfs", "files"].map((name) => [`volume-${name}`, "/etc/ceph-rbd"]),
+  );
+  assert.match(group("rbd"), /^rbd_cluster_name = rbd$/m);
+  assert.equal(
+    all.workloads["volume-rbd"]!.init!.keyrings!.command.at(-1),
+    "/etc/ceph/rbd.client.cinder.keyring",
   );
   assert.ok(all.egress!.some(({ port, endPort }) => port === 6800 && endPort! > 7300));
 });

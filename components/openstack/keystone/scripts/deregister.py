@@ -32,6 +32,9 @@ def main(region, namespace, user_domain, *deployed):
     for service in identity.list("service"):
         endpoints = identity.list("endpoint", service_id=service["id"])
         owners = owners_of(endpoints, namespace)
+        if service.get("description") == "genestack:ceph-rgw":
+            # It runs elsewhere, so its URLs do not identify it.
+            owners = {endpoint["region_id"]: "ceph-rgw" for endpoint in endpoints}
         is_deployed = any(owner in deployed for owner in owners.values())
         if is_deployed and region not in owners:
             # Whoever looks for it finds it in the old region until it is in the new one.

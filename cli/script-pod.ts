@@ -1,0 +1,162 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { KubeObject } from "../components/chart/object";
+import { PROGRAMS, pythonCommand } from "../components/service/program";
+import { messageOf, UserError } from "../lib/error";
+import { Interrupted } from "./command";
+import { kubectl } from "./jobs";
+
+/** A Python script that a command runs inside the cluster. */
+export interface ScriptPod {
+  /** Also a lock: only one such pod exists at a time. */
+  name: string;
+  image: string;
+  /** File name -> text. The first one runs, with the path of `input` as its argument. */
+  scripts: Record<string, string>;
+  input: object;
+  env?: object[];
+  secrets?: Record<string, { path: string; secret: string }>;
+  /** nodeSelector, tolerations and imagePullSecrets. */
+  placement: object;
+  /** Seconds that it has to clean up after Ctrl-C. */
+  gracePeriod: number;
+}
+
+const signals = ["SIGINT", "SIGTERM"] as const;
+const startMinutes = 10;
+
+/** Ctrl-C must not kill kubectl. */
+const detached = { finishes: true };
+
+async function readPod(name: string): Promise<KubeObject | undefined> {
+  const json = await kubectl(["get", "pod", name, "--ignore-not-found", "--output=json"], detached);
+  return json ? (JSON.parse(json) as KubeObject) : undefined;
+}
+
+const deletePod = (name: string, ...flags: string[]): Promise<string> =>
+  kubectl(["delete", "pod", name, "--ignore-not-found", ...flags], detached);
+
+const hasEnded = (pod: KubeObject): boolean => ["Succeeded", "Failed"].includes(pod.status.phase);
+
+/** Runs the script, and returns whether it succeeded. Ctrl-C sends it SIGTERM and waits until it has exited. */
+export async function runScriptPod(script: ScriptPod, onLine: (line: string) => void): Promise<boolean> {
+  const { name } = script;
+  await removeEarlierPod(name);
+  const created = kubectl(["create", "--filename=-"], {
+    ...detached,
+    input: JSON.stringify(manifest(script)),
+  });
+  let isInterrupted = false;
+  const interrupt = (): void => {
+    isInterrupted = true;
+    console.error("Interrupted. Cleaning up; after a second Ctrl-C, that continues in the cluster.");
+    created
+      .then(() => deletePod(name, "--wait=false"))
+      .catch((error: unknown) => console.error(messageOf(error)));
+  };
+  for (const signal of signals) process.once(signal, interrupt);
+  try {
+    await created;
+    const hasSucceeded = await follow(name, onLine).finally(() => deletePod(name, "--wait=false"));
+    if (isInterrupted) throw new Interrupted("interrupted");
+    return hasSucceeded;
+  } finally {
+    for (const signal of signals) process.off(signal, interrupt);
+  }
+}
+
+async function removeEarlierPod(name: string): Promise<void> {
+  const pod = await readPod(name);
+  if (!pod) return;
+  if (!hasEnded(pod))
+    throw new UserError("this command is already running", {
+      remedy: `wait for it, or stop it: kubectl delete pod ${name} -n openstack`,
+    });
+  await deletePod(name);
+}
+
+/** Reconnects if a load balancer closes the idle log stream. */
+async function follow(name: string, onLine: (line: string) => void): Promise<boolean> {
+  let reported = 0;
+  for (let pod = await started(name); pod; pod = await readPod(name)) {
+    let index = 0;
+    const line = (text: string): void => {
+      if (++index <= reported) return;
+      reported = index;
+      onLine(text);
+    };
+    const logs = kubectl(["logs", name, "--follow"], { ...detached, line, timeout: undefined });
+    const isFinal = hasEnded(pod) && !pod.metadata.deletionTimestamp;
+    await (isFinal ? logs : logs.catch(() => undefined));
+    if (isFinal) return pod.status.phase === "Succeeded";
+    await sleep(1000);
+  }
+  return false;
+}
+
+/** Undefined if the pod was deleted first. */
+async function started(name: string): Promise<KubeObject | undefined> {
+  const deadline = Date.now() + startMinutes * 60_000;
+  for (;;) {
+    const pod = await readPod(name);
+    if (pod?.status.phase !== "Pending") return pod;
+    const { containerStatuses, conditions } = pod.status;
+    const { reason = "", message = "" } = containerStatuses?.[0].state.waiting ?? conditions?.[0] ?? {};
+    if (/BackOff|Error|Invalid/.test(reason) || Date.now() > deadline)
+      throw new UserError(`the pod ${name} cannot start`, { why: `${reason} ${message}` });
+    await sleep(1000);
+  }
+}
+
+/** The files are annotations of the pod, so there is no second object to clean up. */
+function manifest({
+  name,
+  image,
+  scripts,
+  input,
+  env,
+  secrets = {},
+  placement,
+  gracePeriod,
+}: ScriptPod): object {
+  const files = { ...scripts, "input.json": JSON.stringify(input) };
+  const items = Object.keys(files).map((path) => ({
+    path,
+    fieldRef: { fieldPath: `metadata.annotations['${path}']` },
+  }));
+  const container = {
+    name: "script",
+    image,
+    command: pythonCommand(Object.keys(scripts)[0]!, `${PROGRAMS}/input.json`),
+    env,
+    volumeMounts: [
+      { name: "programs", mountPath: PROGRAMS },
+      { name: "tmp", mountPath: "/tmp" },
+      ...Object.entries(secrets).map(([name, { path }]) => ({ name, mountPath: path })),
+    ],
+    resources: { requests: { cpu: "10m", memory: "64Mi" }, limits: { memory: "512Mi" } },
+    securityContext: {
+      allowPrivilegeEscalation: false,
+      capabilities: { drop: ["ALL"] },
+      readOnlyRootFilesystem: true,
+    },
+  };
+  return {
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: { name, annotations: files },
+    spec: {
+      ...placement,
+      restartPolicy: "Never",
+      terminationGracePeriodSeconds: gracePeriod,
+      automountServiceAccountToken: false,
+      enableServiceLinks: false,
+      securityContext: { runAsNonRoot: true, runAsUser: 42424, seccompProfile: { type: "RuntimeDefault" } },
+      containers: [container],
+      volumes: [
+        { name: "programs", downwardAPI: { items } },
+        { name: "tmp", emptyDir: {} },
+        ...Object.entries(secrets).map(([name, { secret }]) => ({ name, secret: { secretName: secret } })),
+      ],
+    },
+  };
+}

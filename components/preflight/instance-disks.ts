@@ -1,0 +1,58 @@
+import { messageOf } from "../../lib/error";
+import { specOf } from "../../settings/footprints";
+import type { Settings } from "../../settings/schema";
+import type { KubeObject } from "../chart";
+import type { Kubectl } from "../cluster/kubectl";
+import { poolVariable } from "../openstack/nova/ceph";
+import { runsLibvirt } from "../openstack/nova/settings";
+import { poolFor } from "../service/ceph-settings";
+import { python } from "../service/program";
+import type { Finding } from "./finding";
+
+/** Prints the instances that have a root, ephemeral or swap disk outside Cinder. Offloaded ones have no host. */
+const listInstances = `
+import os, sqlalchemy
+query = """SELECT DISTINCT i.uuid FROM instances i JOIN block_device_mapping b ON b.instance_uuid = i.uuid
+  WHERE i.deleted = 0 AND i.host IS NOT NULL AND b.deleted = 0 AND b.destination_type = 'local'"""
+with sqlalchemy.create_engine(os.environ["OS_DATABASE__CONNECTION"]).connect() as connection:
+    print(*connection.execute(sqlalchemy.text(query)).scalars())`;
+
+const location = (pool?: string): string => (pool ? `the Ceph pool ${pool}` : "the compute nodes");
+
+/** Nova does not move disks when their backend changes. The next hard reboot would recreate them from the image. */
+export async function instanceDiskFindings(
+  settings: Settings,
+  daemonSets: KubeObject[],
+  kubectl: Kubectl,
+): Promise<Finding[]> {
+  const [compute, libvirt] = ["nova-compute", "nova-libvirt"].map((name) =>
+    daemonSets.find(({ metadata }) => metadata.namespace === "openstack" && metadata.name === name),
+  );
+  if (!compute || !libvirt || !runsLibvirt(specOf(settings))) return [];
+  const containers: { env?: { name: string; value?: string }[] }[] = compute.spec.template.spec.containers;
+  const from = containers.flatMap(({ env = [] }) => env).find(({ name }) => name === poolVariable)?.value;
+  const to = poolFor("instances", settings)?.pool;
+  if (from === to) return [];
+  const consequence = await lostDisks(kubectl);
+  if (!consequence) return [];
+  const keep = from ? `pool: ${from}` : "enabled: false";
+  return [
+    {
+      what: `instance disks would change from ${location(from)} to ${location(to)}, and ${consequence}`,
+      remedy: `set genestack:ceph.instances.${keep}, or shelve the instances first; see docs/ceph.md#add-ceph-to-a-running-cloud`,
+      blocks: "every update",
+    },
+  ];
+}
+
+async function lostDisks(kubectl: Kubectl): Promise<string | undefined> {
+  const exec = ["exec", "--namespace=openstack", "statefulset/nova-conductor", "--container=conductor"];
+  try {
+    const instances = (await kubectl(...exec, "--", python, "-c", listInstances)).match(/\S+/g);
+    if (!instances) return undefined;
+    const more = instances.length > 5 ? ` and ${instances.length - 5} more` : "";
+    return `these instances would lose theirs: ${instances.slice(0, 5).join(", ")}${more}`;
+  } catch (error) {
+    return `nova-conductor cannot list the instances that would lose theirs (${messageOf(error).split("\n")[0]})`;
+  }
+}

@@ -1,0 +1,113 @@
+// @needs empty-cluster
+// @timeout 5400
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { before, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { parse } from "yaml";
+import { run } from "../../lib/run";
+import { updateCephOverlays } from "../../local/ceph/overlay";
+import { cephOverlays } from "../../local/environment";
+import { up } from "../../local/up";
+import { cloudSettings } from "../../settings/read";
+import { type Api, apiAs } from "../support/api";
+import {
+  assertVerified,
+  clonesOf,
+  guestResources,
+  localCeph,
+  serveGuestImage,
+  writeOverlay,
+} from "../support/ceph";
+import { eventually } from "../support/cloud";
+import {
+  attach,
+  boot,
+  checksum,
+  createVolume,
+  fill,
+  imageNamed,
+  type Instance,
+  ssh,
+  untilActive,
+} from "../support/instances";
+
+/* `base` on three nodes with Ceph, on the release that the README recommends. */
+
+let api: Api;
+let instance: Instance;
+let written: string;
+
+const act = (action: object) => api("compute", `POST /servers/${instance.id}/action`, action);
+
+before(async () => {
+  updateCephOverlays(cloudSettings({ footprint: "base", domain: "genestack.test", ceph: localCeph }));
+  const overlay = writeOverlay("base", {
+    ...parse(readFileSync(join(cephOverlays, "Pulumi.base.yaml"), "utf8")).config,
+    "genestack:release": "2026.1",
+    "genestack:services": ["keystone", "glance", "placement", "cinder", "neutron", "nova"],
+    "genestack:ceph": localCeph,
+    "genestack:resources": guestResources(await serveGuestImage()),
+  });
+  Object.assign(process.env, await up({ stack: "base", cluster: "local", overlay }));
+  api = await apiAs();
+});
+
+test("genestack verify passes", async (context) => context.diagnostic((await assertVerified()).text));
+
+test("An instance with an attached volume is live-migrated under a ping", async (context) => {
+  const { id: image } = await imageNamed(api, "guest");
+  instance = await boot(api, { imageRef: image });
+  assert.ok((await clonesOf(image)).includes(`vms/${instance.id}_disk`));
+  const bootId = await ssh(instance, "echo kept >/root/file; sync; cat /proc/sys/kernel/random/boot_id");
+  await attach(api, instance, await createVolume(api));
+  written = await fill(instance, "/dev/vdb");
+
+  const source = instance.host;
+  const ping = spawn("ping", ["-i", "0.2", instance.address]);
+  context.after(() => ping.kill());
+  const output = text(ping.stdout);
+  await act({ "os-migrateLive": { host: null, block_migration: "auto" } });
+  instance = await untilActive(api, instance.id);
+  await sleep(10_000);
+  ping.kill("SIGINT");
+  const [summary, sent, received] = /(\d+) packets transmitted, (\d+) received.*/.exec(await output)!;
+  context.diagnostic(summary);
+
+  assert.notEqual(instance.host, source);
+  assert.ok(Number(sent) - Number(received) <= 25, summary);
+  assert.equal(await ssh(instance, "cat /proc/sys/kernel/random/boot_id"), bootId);
+  assert.equal(await checksum(instance, "/dev/vdb"), written);
+});
+
+test("It is evacuated from a stopped node, with its root disk and its volume", async (context) => {
+  const lost = instance.host;
+  const start = Date.now();
+  await run("genestack", ["local", "node", "stop", lost.at(-1)!], { timeout: 300 });
+  // The node also ran a third of the control plane, and perhaps the only cinder-volume. See docs/ceph.md.
+  await run("kubectl", ["taint", "node", lost, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"]);
+  await eventually("only its nova-compute is down, and cinder-volume is up", 900, async () => {
+    const { services: computes } = await api("compute", "GET /os-services?binary=nova-compute");
+    const { services: volumes } = await api("block-storage", "GET /os-services?binary=cinder-volume");
+    return (
+      computes.every(({ host, state }: any) => (state === "down") === (host === lost)) &&
+      Date.parse(`${volumes[0].updated_at}Z`) > start + 60_000
+    );
+  });
+  await eventually("the instance runs on another node", 900, async () => {
+    const { server } = await api("compute", `GET /servers/${instance.id}`);
+    if (server["OS-EXT-STS:task_state"]) return false;
+    if (server["OS-EXT-SRV-ATTR:host"] !== lost) return true;
+    context.diagnostic(`evacuation requested in the status ${server.status}`);
+    await act({ evacuate: {} });
+  });
+  instance = await untilActive(api, instance.id);
+  assert.equal(await ssh(instance, "cat /root/file"), "kept");
+  assert.equal(await checksum(instance, "/dev/vdb"), written);
+  // The stopped node held the exclusive locks.
+  assert.notEqual(await fill(instance, "/dev/vdb"), written);
+  context.diagnostic(`usable ${Math.round((Date.now() - start) / 1000)} s after the node stopped`);
+});

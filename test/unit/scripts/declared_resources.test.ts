@@ -1,0 +1,95 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { withStubs } from "./stubs";
+
+const mark = "genestack:managed";
+
+/** Plans one kind against APIs that answer with these collections. Returns the steps and the refusals. */
+async function plan(kind: string, declared: object, collections: object): Promise<string[]> {
+  const code = `
+import copy, declared_kind, declared_${kind.toLowerCase()} as module
+declared, collections = json.loads(${JSON.stringify(JSON.stringify([declared, collections]))})
+class Api:
+    def list(self, path, key, **query):
+        items = copy.deepcopy(collections.get(key, []))
+        return [item for item in items if all(item.get(name, value) == value for name, value in query.items())]
+    def get(self, path, **query):
+        key = path.removeprefix("/").removeprefix("os-")
+        return {key: self.list(path, key, **query)}
+plan = declared_kind.Plan()
+module.${kind}(MagicMock(project_id="admin", network=Api(), compute=Api(), image=Api()), plan).compare(declared)
+print(json.dumps([title for title, _ in plan.steps] + plan.refusals))`;
+  return (await withStubs(["keystoneauth1.session"], code)) as string[];
+}
+
+const owned = { description: mark, project_id: "admin" };
+const network = {
+  ...owned,
+  id: "n",
+  name: "old",
+  "provider:physical_network": "physnet1",
+  "provider:network_type": "flat",
+  "provider:segmentation_id": null,
+};
+
+test("A network with only Neutron's own port is deleted, which frees its segment", async () => {
+  const renamed = { new: { physicalNetwork: "physnet1", external: true, shared: false, subnets: {} } };
+  const withPort = (device_owner: string) =>
+    plan("Networks", renamed, { networks: [network], ports: [{ device_owner }] });
+  assert.deepEqual(await withPort("network:distributed"), ["delete network old", "create network new"]);
+  assert.match(
+    (await withPort("network:floatingip")).join(),
+    /^network new: the network old has its physical network/,
+  );
+});
+
+test("A network is kept if it, or one of its subnets, was created by somebody else", async () => {
+  for (const other of [{ description: "" }, { project_id: "tenant" }]) {
+    assert.deepEqual(await plan("Networks", {}, { networks: [{ ...network, ...other }] }), []);
+    const subnets = [{ ...owned, allocation_pools: [], ...other }];
+    assert.deepEqual(await plan("Networks", {}, { networks: [network], subnets }), []);
+  }
+});
+
+test("A host with instances joins an aggregate only if its availability zone stays the same", async () => {
+  const cloud = { services: [{ host: "a", zone: "az1" }], servers: [{ host: "a" }] };
+  const join = async (availabilityZone?: string) =>
+    (await plan("Aggregates", { rack: { availabilityZone, hosts: ["a"], metadata: {} } }, cloud))[0]!;
+  assert.equal(await join(), "create aggregate rack");
+  assert.equal(await join("az1"), "create aggregate rack");
+  assert.match(await join("az2"), /a has instances/);
+});
+
+test("A new checksum is uploaded before the old image is retired, and a revert brings the hidden one back", async () => {
+  const image = (id: string, os_hidden: boolean) => ({
+    id,
+    name: "a",
+    tags: [mark],
+    status: "active",
+    os_hidden,
+    genestack_checksum: id,
+  });
+  const images = [image("current", false), image("earlier", true)];
+  const declare = (checksum: string) =>
+    plan(
+      "Images",
+      { a: { url: "", checksum, visibility: "public", minDisk: 0, minRam: 0, properties: {} } },
+      { images },
+    );
+  assert.deepEqual(await declare("next"), [
+    "upload image a",
+    "retire image a (current)",
+    "retire image a (earlier)",
+  ]);
+  assert.deepEqual(await declare("earlier"), ["update image a", "retire image a (current)"]);
+});
+
+test("A download with another checksum is refused, and the error has the actual one", async () => {
+  const code = `
+import pathlib, image_download
+try:
+    image_download.download("data:,abc", "sha256:00", pathlib.Path("/dev/null"))
+except image_download.Refused as error:
+    print(json.dumps(str(error)))`;
+  assert.match(String(await withStubs(["keystoneauth1.session"], code)), /has the checksum sha256:ba7816bf/);
+});
