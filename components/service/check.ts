@@ -49,7 +49,7 @@ export function checkGiven(
 
 /** Refuses the same in the service's objects, whoever wrote it there: the defaults, the program, a patch. */
 export function objectsCheck(
-  { name }: ServiceDescription,
+  { name, deprecatedOptions = [] }: ServiceDescription,
   { release, unchecked }: Given,
   resource: pulumi.Resource,
   warned: Finding[],
@@ -62,7 +62,8 @@ export function objectsCheck(
     const findings = checkRendered({ service: name, release, unchecked, texts, environment });
     refuse(`${name}: the configuration, as patched,`, findings);
     for (const warning of warningsOf(findings))
-      if (!known.has(place(warning))) warn(findingText(warning), resource);
+      if (!known.has(place(warning)) && !deprecatedOptions.includes(warning.option ?? ""))
+        warn(findingText(warning), resource);
   };
 }
 

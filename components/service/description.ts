@@ -29,6 +29,8 @@ export interface ServiceDescription<Options = Configuration> {
   without?: ("oslo.log" | "oslo.middleware")[];
   /** Defaults of the service's own, best as `config("nova", ...)`; what services share goes into the first file. */
   config: Options;
+  /** Deprecated options that `config` still needs. Previews do not warn of them. */
+  deprecatedOptions?: string[];
   /** Files that only those pods read that name them, after the first one and with the same options. */
   overlays?: Record<string, Groups>;
   /**

@@ -222,6 +222,15 @@ test("Objects are stored and read by Swift and by S3, and another project cannot
   await assert.rejects(other.s3(get(`${owner.id}:files`, "swift")), /AccessDenied/);
 });
 
+test("A member cannot point an image at another one's data in Ceph", async () => {
+  const { api: member } = await tenant("curious");
+  const { id } = await member("image", "POST /v2/images", { disk_format: "raw", container_format: "bare" });
+  const value = { url: (await imageNamed(api, "rbd")).direct_url, metadata: {} };
+  const patch = [{ op: "add", path: "/locations/-", value }];
+  await assert.rejects(member("image", `PATCH /v2/images/${id}`, patch), /status 403.*set_image_location/s);
+  await member("image", `DELETE /v2/images/${id}`);
+});
+
 test("Horizon and Skyline list a project's objects", async (context) => {
   const { api: swift, login } = await tenant("browser");
   await swift("object-store", "PUT /photos");

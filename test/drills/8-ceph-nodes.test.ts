@@ -9,6 +9,7 @@ import { before, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parse } from "yaml";
 import { run } from "../../lib/run";
+import { runInCeph } from "../../local/ceph/daemons";
 import { updateCephOverlays } from "../../local/ceph/overlay";
 import { cephOverlays } from "../../local/environment";
 import { up } from "../../local/up";
@@ -25,6 +26,7 @@ import {
 import { eventually } from "../support/cloud";
 import {
   attach,
+  backUpAndRestore,
   boot,
   checksum,
   createVolume,
@@ -33,12 +35,14 @@ import {
   type Instance,
   ssh,
   untilActive,
+  untilStatus,
 } from "../support/instances";
 
 /* `base` on three nodes with Ceph, on the release that the README recommends. */
 
 let api: Api;
 let instance: Instance;
+let volume: string;
 let written: string;
 
 const act = (action: object) => api("compute", `POST /servers/${instance.id}/action`, action);
@@ -63,7 +67,8 @@ test("An instance with an attached volume is live-migrated under a ping", async 
   instance = await boot(api, { imageRef: image });
   assert.ok((await clonesOf(image)).includes(`vms/${instance.id}_disk`));
   const bootId = await ssh(instance, "echo kept >/root/file; sync; cat /proc/sys/kernel/random/boot_id");
-  await attach(api, instance, await createVolume(api));
+  volume = await createVolume(api);
+  await attach(api, instance, volume);
   written = await fill(instance, "/dev/vdb");
 
   const source = instance.host;
@@ -81,6 +86,17 @@ test("An instance with an attached volume is live-migrated under a ping", async 
   assert.ok(Number(sent) - Number(received) <= 25, summary);
   assert.equal(await ssh(instance, "cat /proc/sys/kernel/random/boot_id"), bootId);
   assert.equal(await checksum(instance, "/dev/vdb"), written);
+});
+
+test("Nova snapshots it inside Ceph, and Cinder backs up a volume", async () => {
+  const osd = ["volumes", "vms", "images"].map((pool) => `profile rbd pool=${pool}`).join();
+  await runInCeph("ceph", "auth", "caps", "client.cinder", "mon", "profile rbd", "osd", osd);
+  const { image_id } = await act({ createImage: { name: "snapshot" } });
+  await untilStatus(api, "image", `/v2/images/${image_id}`, "active");
+  await untilActive(api, instance.id);
+  const restored = await backUpAndRestore(api, volume);
+  const command = `rbd export volumes/volume-${restored} - | head -c 4194304 | sha256sum`;
+  assert.equal((await runInCeph("sh", "-c", command)).trim(), written);
 });
 
 test("It is evacuated from a stopped node, with its root disk and its volume", async (context) => {

@@ -30,6 +30,7 @@ export async function apiAs(
       [tokenHeader]: String(login.headers["x-subject-token"]),
       "x-openstack-nova-api-version": "2.79",
       ...(typeof body === "string" ? { "content-type": "application/octet-stream" } : {}),
+      ...(Array.isArray(body) && { "content-type": "application/openstack-images-v2.1-json-patch" }),
     };
     const { status, text } = await send(`${url.replace(/\/$/, "")}${path}`, { method, headers, body, ca });
     if (status >= 300) throw new Error(`${type}: ${call}: status ${status}: ${text.slice(0, 300)}`);

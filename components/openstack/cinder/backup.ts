@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { anySize } from "../../../lib/quantities";
 import { environmentName } from "../../service/configuration";
-import { type Access, ceph, cephPool, s3, s3Bucket } from "../../service/storage";
+import { type Access, ceph, cephPool, objectStorageEgress, s3, s3Bucket } from "../../service/storage";
 
 /** Where backups of volumes lie. */
 export const volumeBackup = z.discriminatedUnion("type", [
@@ -31,7 +31,7 @@ const variable = (option: string) => environmentName("DEFAULT", option);
 const atOnce = (mebibytes: number) => ({ backup_max_operations: Math.floor(768 / (3 * mebibytes)) });
 
 /** Undefined without backups. */
-export function backup(chosen: VolumeBackup): Backup | undefined {
+export function backup(chosen: VolumeBackup, objectStorage?: string): Backup | undefined {
   switch (chosen.type) {
     case "none":
       return undefined;
@@ -71,7 +71,7 @@ export function backup(chosen: VolumeBackup): Backup | undefined {
           swift_catalog_info: "object-store:swift:internalURL",
           ...atOnce(50),
         },
-        access: { egress: [80, 443, 8080] },
+        access: { egress: [80, 443, 8080, ...objectStorageEgress(objectStorage)] },
       };
     case "rbd": {
       const { file, access } = ceph("cinder", "backup", chosen);

@@ -3,6 +3,7 @@ import { UserError } from "../../../lib/error";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { podNames } from "../../chart/stateful-set";
 import { warn } from "../../chart/warn";
+import { objectStorageOrigin } from "../../service/ceph-settings";
 import { type Configuration, environmentName } from "../../service/configuration";
 import { consumer, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import { helperPath, helperVolume } from "../../service/helpers";
@@ -27,6 +28,8 @@ export interface CinderArgs<Given = {}> extends OpenStackServiceArgs<Checked<"ci
   backends: Record<string, VolumeBackend>;
   /** Where backups lie. Default: there are none. */
   backup?: VolumeBackup;
+  /** Internal URL of RADOS Gateway, for backups of type `swift`. Default: the object store has a standard port. */
+  objectStorage?: string;
 }
 
 /** Cinder: disks. https://docs.openstack.org/cinder/latest/ */
@@ -47,7 +50,12 @@ export class Cinder<const Given = {}> extends OpenStackService {
   static install({ args, opts, ...spec }: InstallContext<CinderSpec>): Cinder {
     return new Cinder(
       "cinder",
-      { ...args("cinder"), backends: backendsOf(spec), backup: volumeBackupOf(spec) },
+      {
+        ...args("cinder"),
+        backends: backendsOf(spec),
+        backup: volumeBackupOf(spec),
+        objectStorage: objectStorageOrigin(spec.settings),
+      },
       opts,
     );
   }
@@ -140,7 +148,10 @@ const internalTenant = (keystoneUrl: string): Pick<ServiceDescription, "secrets"
 });
 
 /** What the description depends on. */
-export type CinderSurroundings = Pick<CinderArgs, "region" | "replicas" | "backends" | "backup"> & {
+export type CinderSurroundings = Pick<
+  CinderArgs,
+  "region" | "replicas" | "backends" | "backup" | "objectStorage"
+> & {
   database: { host: string; port: number };
   keystone?: { internalUrl: string };
   internalTls?: object;
@@ -154,12 +165,13 @@ export function cinder({
   internalTls,
   backends,
   backup = { type: "none" },
+  objectStorage,
 }: CinderSurroundings) {
   const names = Object.keys(backends);
   const made = Object.fromEntries(names.map((name) => [name, backend(name, backends[name]!)]));
   const caches = Object.values(made).some(({ cachesImages }) => cachesImages);
   const tenant = caches && keystone ? internalTenant(keystone.internalUrl) : undefined;
-  const target = backupTarget(backup);
+  const target = backupTarget(backup, objectStorage);
   const storage = together([
     ...Object.values(made).map(({ access }) => access),
     ...(target ? [target.access] : []),

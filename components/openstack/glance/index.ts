@@ -158,7 +158,10 @@ export function glance({
         volumes: { ...volumes, ...(keepsFiles ? imageVolume : {}) },
       },
     },
-    ...(acceptsLocations && { policies: servicesSetLocations }),
+    ...(acceptsLocations && {
+      policies: servicesSetLocations,
+      deprecatedOptions: ["show_multiple_locations"],
+    }),
     texts,
     claims,
     checksUpgrades: true,

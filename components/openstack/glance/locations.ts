@@ -47,6 +47,8 @@ export const showsDirectUrl = (stores: ImageStores, options: Groups): boolean =>
 /** With `show_multiple_locations`, users could otherwise point their image at the data of another (OSSN-0090). */
 export const servicesSetLocations = {
   set_image_location: "rule:context_is_admin or (service_roles:service and project_id:%(project_id)s)",
+  // The location API of 2024.2 and later, which Nova calls as its service user.
+  add_image_location: "role:service or rule:set_image_location",
 };
 
 /** As oslo.config reads a boolean. */
