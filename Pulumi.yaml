@@ -40,6 +40,9 @@ config:
   genestack:audit:
     description: Whether the APIs write CADF audit events to their logs.
     default: "false"
+  genestack:logFormat:
+    description: Log format of the OpenStack services. A change restarts them.
+    default: text
   genestack:imageRegistry:
     description: Registry that holds all images. If empty, the public registries are used.
     default: ""

@@ -21,3 +21,8 @@ export interface StackOption {
 export interface JsonOption {
   json?: boolean;
 }
+
+export function parseTimeout(text: string): number {
+  if (/^[1-9]\d{0,3}$/.test(text)) return Number(text);
+  throw new UsageError(`--timeout is "${text}"`, { remedy: "pass a number of seconds from 1 to 9999" });
+}

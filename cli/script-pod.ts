@@ -1,6 +1,9 @@
+import { randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KubeObject } from "../components/chart/object";
-import { PROGRAMS, pythonCommand } from "../components/service/program";
+import { PROGRAMS, programText, pythonCommand } from "../components/service/program";
 import { messageOf, UserError } from "../lib/error";
 import { Interrupted } from "./command";
 import { kubectl } from "./jobs";
@@ -9,6 +12,8 @@ import { kubectl } from "./jobs";
 export interface ScriptPod {
   /** Also a lock: only one such pod exists at a time. */
   name: string;
+  /** Whether a running pod of that name is stopped. Default: the command fails. */
+  replacesEarlier?: boolean;
   image: string;
   /** File name -> text. The first one runs, with the path of `input` as its argument. */
   scripts: Record<string, string>;
@@ -21,8 +26,15 @@ export interface ScriptPod {
   gracePeriod: number;
 }
 
+/** Scripts of a command's folder, and the API client that they import. */
+export const readScripts = (folder: string, files: string[]): ScriptPod["scripts"] => ({
+  ...Object.fromEntries(files.map((file) => [file, readFileSync(join(folder, file), "utf8")])),
+  "cloud_apis.py": programText("cloud_apis.py"),
+});
+
 const signals = ["SIGINT", "SIGTERM"] as const;
 const startMinutes = 10;
+const owner = randomUUID();
 
 /** Ctrl-C must not kill kubectl. */
 const detached = { finishes: true };
@@ -35,12 +47,22 @@ async function readPod(name: string): Promise<KubeObject | undefined> {
 const deletePod = (name: string, ...flags: string[]): Promise<string> =>
   kubectl(["delete", "pod", name, "--ignore-not-found", ...flags], detached);
 
+/** Another command may have replaced the pod with its own. */
+async function readOwnPod(name: string): Promise<KubeObject | undefined> {
+  const pod = await readPod(name);
+  return pod?.metadata.annotations?.owner === owner ? pod : undefined;
+}
+
+async function deleteOwnPod(name: string): Promise<void> {
+  if (await readOwnPod(name)) await deletePod(name, "--wait=false");
+}
+
 const hasEnded = (pod: KubeObject): boolean => ["Succeeded", "Failed"].includes(pod.status.phase);
 
 /** Runs the script, and returns whether it succeeded. Ctrl-C sends it SIGTERM and waits until it has exited. */
 export async function runScriptPod(script: ScriptPod, onLine: (line: string) => void): Promise<boolean> {
   const { name } = script;
-  await removeEarlierPod(name);
+  await removeEarlierPod(script);
   const created = kubectl(["create", "--filename=-"], {
     ...detached,
     input: JSON.stringify(manifest(script)),
@@ -49,14 +71,12 @@ export async function runScriptPod(script: ScriptPod, onLine: (line: string) => 
   const interrupt = (): void => {
     isInterrupted = true;
     console.error("Interrupted. Cleaning up; after a second Ctrl-C, that continues in the cluster.");
-    created
-      .then(() => deletePod(name, "--wait=false"))
-      .catch((error: unknown) => console.error(messageOf(error)));
+    created.then(() => deleteOwnPod(name)).catch((error: unknown) => console.error(messageOf(error)));
   };
   for (const signal of signals) process.once(signal, interrupt);
   try {
     await created;
-    const hasSucceeded = await follow(name, onLine).finally(() => deletePod(name, "--wait=false"));
+    const hasSucceeded = await follow(name, onLine).finally(() => deleteOwnPod(name));
     if (isInterrupted) throw new Interrupted("interrupted");
     return hasSucceeded;
   } finally {
@@ -64,10 +84,10 @@ export async function runScriptPod(script: ScriptPod, onLine: (line: string) => 
   }
 }
 
-async function removeEarlierPod(name: string): Promise<void> {
+async function removeEarlierPod({ name, replacesEarlier }: ScriptPod): Promise<void> {
   const pod = await readPod(name);
   if (!pod) return;
-  if (!hasEnded(pod))
+  if (!hasEnded(pod) && !replacesEarlier)
     throw new UserError("this command is already running", {
       remedy: `wait for it, or stop it: kubectl delete pod ${name} -n openstack`,
     });
@@ -77,7 +97,7 @@ async function removeEarlierPod(name: string): Promise<void> {
 /** Reconnects if a load balancer closes the idle log stream. */
 async function follow(name: string, onLine: (line: string) => void): Promise<boolean> {
   let reported = 0;
-  for (let pod = await started(name); pod; pod = await readPod(name)) {
+  for (let pod = await started(name); pod; pod = await readOwnPod(name)) {
     let index = 0;
     const line = (text: string): void => {
       if (++index <= reported) return;
@@ -97,7 +117,7 @@ async function follow(name: string, onLine: (line: string) => void): Promise<boo
 async function started(name: string): Promise<KubeObject | undefined> {
   const deadline = Date.now() + startMinutes * 60_000;
   for (;;) {
-    const pod = await readPod(name);
+    const pod = await readOwnPod(name);
     if (pod?.status.phase !== "Pending") return pod;
     const { containerStatuses, conditions } = pod.status;
     const { reason = "", message = "" } = containerStatuses?.[0].state.waiting ?? conditions?.[0] ?? {};
@@ -143,7 +163,7 @@ function manifest({
   return {
     apiVersion: "v1",
     kind: "Pod",
-    metadata: { name, annotations: files },
+    metadata: { name, annotations: { ...files, owner } },
     spec: {
       ...placement,
       restartPolicy: "Never",

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { envoyProgram } from "./envoy";
 import { goPrograms } from "./go-programs";
 import type { ImageConfig } from "./oci";
+import { prometheusFiles, prometheusVersion } from "./prometheus";
 import { goModule, type GoProgram } from "./tools/go";
 import { buildHelm } from "./tools/helm";
 
@@ -261,14 +262,22 @@ const envoy: DebianImage = {
   config: { entrypoint: ["envoy"], environment: [`PATH=${path}`], user: "65532:65532" },
 };
 
+const prometheus: DebianImage = {
+  reference: `${registry}/prometheus:${prometheusVersion}`,
+  suite: "trixie",
+  packages: ["ca-certificates"],
+  files: prometheusFiles,
+  config: { entrypoint: ["prometheus"], environment: [`PATH=${path}`], user: "65534:65534" },
+};
+
 /** A program of the Prometheus project. Debian names it as its package. */
-const ofPrometheus = (name: string, series: string, program = `prometheus-${name}`): DebianImage => ({
+const ofPrometheus = (name: string, series: string): DebianImage => ({
   reference: `${registry}/${name}:${series}`,
   suite: "trixie",
-  packages: [program, "ca-certificates"],
-  version: { package: program, series },
+  packages: [`prometheus-${name}`, "ca-certificates"],
+  version: { package: `prometheus-${name}`, series },
   scripts: ["prometheus.sh"],
-  config: { entrypoint: [program], environment: [`PATH=${path}`], user: "65534:65534" },
+  config: { entrypoint: [`prometheus-${name}`], environment: [`PATH=${path}`], user: "65534:65534" },
 });
 
 export const debianImages: DebianImage[] = [
@@ -283,7 +292,7 @@ export const debianImages: DebianImage[] = [
   libvirt,
   amphora,
   envoy,
-  ofPrometheus("prometheus", "2.53", "prometheus"),
+  prometheus,
   ofPrometheus("alertmanager", "0.28"),
   ofPrometheus("blackbox-exporter", "0.26"),
   ofPrometheus("mysqld-exporter", "0.17"),

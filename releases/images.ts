@@ -77,7 +77,7 @@ const published: Record<Exclude<keyof Images, "openstack">, [home: string, name:
   certManagerWebhook: certManager("webhook"),
   certManagerCainjector: certManager("cainjector"),
   certManagerAcmesolver: certManager("acmesolver"),
-  prometheus: ["quay.io/prometheus", "prometheus:v2.53.3", "prometheus:2.53"],
+  prometheus: ["quay.io/prometheus", "prometheus:v3.13.7", "prometheus:3.13.7"],
   alertmanager: ["quay.io/prometheus", "alertmanager:v0.28.1", "alertmanager:0.28"],
   blackboxExporter: ["quay.io/prometheus", "blackbox-exporter:v0.26.0", "blackbox-exporter:0.26"],
   mysqldExporter: ["quay.io/prometheus", "mysqld-exporter:v0.17.2", "mysqld-exporter:0.17"],

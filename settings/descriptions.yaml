@@ -47,6 +47,9 @@ nodeCertificates:
   type: boolean
   alsoAccepts: { type: boolean }
   example: true
+logFormat:
+  description: Log format of the OpenStack services. A change restarts them.
+  example: json
 audit:
   description: Whether the APIs write CADF audit events to their logs.
   type: boolean
@@ -362,6 +365,13 @@ monitoring.retention:
 monitoring.storage.size:
   description: Volume size of each Prometheus.
   example: 50Gi
+monitoring.runbookUrl:
+  description: Where your copy of docs/troubleshooting.md is published. Alerts link to its sections.
+  default: "`docs/troubleshooting.md`"
+  example: https://git.example.org/cloud/blob/main/docs/troubleshooting.md
+monitoring.grafanaNamespace:
+  description: Namespace of your Grafana, whose pods may then connect to Prometheus.
+  example: monitoring
 monitoring.operator.install:
   description: Whether to install the Prometheus operator. An existing one must watch the namespace openstack-monitoring.
   example: false

@@ -84,6 +84,7 @@ export const schema = z.strictObject({
   internalTls,
   nodeCertificates: flag.default(false),
   audit: flag.default(false),
+  logFormat: z.enum(["text", "json"]).default("text"),
   /** Registry that holds all images, instead of the public ones. */
   imageRegistry: z.string().default(""),
   /** Who pulls images from it, where it asks. Encrypted in the stack file. */
@@ -118,6 +119,14 @@ export const schema = z.strictObject({
         .default("15d"),
       storage: z.strictObject({ size: size.default("20Gi") }).prefault({}),
       operator: z.strictObject({ install: z.boolean().default(true), patches }).prefault({}),
+      runbookUrl: z
+        .string()
+        .regex(/^https?:\/\/[^\s#{}]+$/, "an http or https URL without a fragment")
+        .optional(),
+      grafanaNamespace: z
+        .string()
+        .regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, "the name of a namespace")
+        .optional(),
       exporters: z.strictObject({ patches }).default({}),
       patches,
     })

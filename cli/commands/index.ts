@@ -4,6 +4,7 @@ import { addBackupCommands } from "./backups";
 import { CliCommand } from "./base";
 import { addConfigCommands } from "./config";
 import { addImageCommands } from "./images";
+import { addNodeCommands } from "./nodes";
 import { addStackCommands } from "./stacks";
 
 /**
@@ -17,6 +18,7 @@ export function createProgram(addCommands?: (program: CliCommand) => void): CliC
     .version(version, "-V, --version", "Show the version");
   addStackCommands(program);
   addBackupCommands(program);
+  addNodeCommands(program);
   addConfigCommands(program);
   addImageCommands(program);
   addCommands?.(program);

@@ -1,13 +1,9 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { kubectlWith } from "../../components/cluster/kubectl";
-import { programText } from "../../components/service/program";
 import { UserError } from "../../lib/error";
 import { textOf } from "../../lib/text";
-import { type JsonOption, UsageError } from "../command";
+import { type JsonOption, parseTimeout, UsageError } from "../command";
+import { adminPassword, discover } from "../discover";
 import { paint, printJson } from "../output";
-import { runScriptPod } from "../script-pod";
-import { discover } from "./discover";
+import { readScripts, runScriptPod } from "../script-pod";
 
 interface VerifyOptions extends JsonOption {
   internal?: boolean;
@@ -28,23 +24,16 @@ const scripts = ["verify.py", "verify_report.py", "verify_project.py", "verify_s
 
 export async function verify(options: VerifyOptions): Promise<number> {
   const { internal = false, flavor, json } = options;
-  const timeout = parseTimeout(options.timeout);
+  const timeout = parseTimeout(options.timeout ?? "300");
   const extraCas = options.cacert === undefined ? [] : readCertificates(options.cacert);
-  // Reports a missing kubeconfig or an unreachable cluster, with its fix.
-  await kubectlWith([], 30)("get", "--raw=/version");
   const { image, placement, cas, ...cloud } = await discover(internal);
   const pod = {
     name: "genestack-verify",
     image,
     placement,
-    scripts: {
-      ...Object.fromEntries(scripts.map((file) => [file, readFileSync(join(__dirname, file), "utf8")])),
-      "cloud_apis.py": programText("cloud_apis.py"),
-    },
+    scripts: readScripts(__dirname, scripts),
     input: { ...cloud, cas: [...cas, ...extraCas], internal, flavor, timeout },
-    env: [
-      { name: "ADMIN_PASSWORD", valueFrom: { secretKeyRef: { name: "keystone-admin", key: "password" } } },
-    ],
+    env: [adminPassword],
     gracePeriod: 2 * timeout + 30,
   };
   const steps: Step[] = [];
@@ -61,11 +50,6 @@ export async function verify(options: VerifyOptions): Promise<number> {
     why: failed.join(", ") || "its pod ended early",
     remedy: "see docs/verify.md",
   });
-}
-
-function parseTimeout(text = "300"): number {
-  if (/^[1-9]\d{0,3}$/.test(text)) return Number(text);
-  throw new UsageError(`--timeout is "${text}"`, { remedy: "pass a number of seconds from 1 to 9999" });
 }
 
 /** Only the certificates, in case the file also holds a key. They must fit into the pod's annotations. */

@@ -70,6 +70,34 @@ export class DatabaseAccount extends pulumi.ComponentResource {
   }
 }
 
+/** Lets a user read some columns of `database.table`, which must exist. */
+export function columnGrant(
+  { name, namespace }: Database,
+  user: string,
+  path: string,
+  columns: string[],
+): KubeObject {
+  const [database, table] = path.split(".");
+  return {
+    apiVersion: "k8s.mariadb.com/v1alpha1",
+    kind: "Grant",
+    metadata: {
+      name: objectName(`${user}-${database}-${table}`),
+      namespace,
+      labels: labelsOf(user, user, "database"),
+    },
+    spec: {
+      mariaDbRef: { name },
+      cleanupPolicy: "Delete",
+      username: user,
+      host: "%",
+      database,
+      table,
+      privileges: columns.map((column) => `SELECT (\`${column}\`)`),
+    },
+  };
+}
+
 /** To read the log of changes, and where it ends. */
 const logPrivileges = ["BINLOG MONITOR", "REPLICATION SLAVE"];
 

@@ -24,7 +24,8 @@ export function createMonitoring(
 ): Monitoring {
   const opts = after(foundation, createNamespace(namespace, settings, foundation.parent), mariadbOperator);
   const image = images(settings.imageRegistry);
-  const { operator, retention, storage, exporters, patches } = settings.monitoring;
+  const { operator, retention, storage, exporters, patches, runbookUrl, grafanaNamespace } =
+    settings.monitoring;
   const operatorImages = {
     operator: image.prometheusOperator,
     configReloader: image.prometheusConfigReloader,
@@ -49,6 +50,8 @@ export function createMonitoring(
       operatorNamespace: "operators",
       replicas: footprint.operators,
       retention,
+      runbookUrl,
+      grafanaNamespace,
       storage: { size: storage.size, storageClass: settings.storageClass || undefined },
       exporterPatches: exporters.patches,
       patches,

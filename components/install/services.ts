@@ -86,6 +86,8 @@ function commonArgs<Name extends ServiceName>(
     image: imageOf(settings, name),
     proxyImage: images(settings.imageRegistry).haproxy,
     audit: settings.audit,
+    logFormat: settings.logFormat,
+    purgeAfterDays: (settings[name] as { purgeAfterDays?: number }).purgeAfterDays,
     replicas,
     workers: footprint.workers,
     requests: footprint.requests,

@@ -4,26 +4,23 @@ import { ovnPorts } from "../openstack/ovn/access";
 import { exporterPorts } from "./exporters";
 import type { MonitoringArgs } from "./monitoring";
 import { metadataOf, podsOf } from "./objects";
+import { measuredServices } from "./openstack-exporter";
 
 /** What Prometheus may list and connect to, and who may connect to it. */
-export function accessObjects({
-  namespace,
-  operatorNamespace,
-  database,
-  queue,
-  neutron,
-}: MonitoringArgs): KubeObject[] {
+export function accessObjects(args: MonitoringArgs): KubeObject[] {
+  const { namespace, operatorNamespace, database, queue, neutron, grafanaNamespace } = args;
   const cloud = database.namespace;
-  const prometheus = {
-    namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": namespace } },
-    podSelector: podsOf("prometheus"),
-  };
-  const exporters = Object.entries(exporterPorts).filter(([exporter]) => neutron || exporter !== "ovn");
+  const prometheus = peer(namespace, "prometheus");
+  const absent = [!neutron && "ovn", measuredServices(args).length === 0 && "openstack"];
+  const exporters = Object.entries(exporterPorts).filter(([exporter]) => !absent.includes(exporter));
   return [
     { apiVersion: "v1", kind: "ServiceAccount", metadata: metadataOf("prometheus", namespace) },
     ...[namespace, operatorNamespace, cloud].flatMap((where) => discovery(where, namespace)),
     // Neither server asks for a password: people come by `kubectl port-forward`.
     admit("servers", namespace, {}, { podSelector: {} }),
+    ...(grafanaNamespace
+      ? [admit("grafana", namespace, podsOf("prometheus"), peer(grafanaNamespace, "grafana"), 9090)]
+      : []),
     ...exporters.map(([exporter, port]) =>
       // Patches target the name monitoring-exporters, so one policy keeps it.
       admit(
@@ -73,6 +70,11 @@ function discovery(namespace: string, home: string): KubeObject[] {
     },
   ];
 }
+
+const peer = (namespace: string, application: string): object => ({
+  namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": namespace } },
+  podSelector: podsOf(application),
+});
 
 const admit = (
   name: string,

@@ -1,14 +1,16 @@
 import type { KubeObject } from "../chart";
 import type { MonitoringArgs } from "./monitoring";
 import { customResource } from "./objects";
+import { openstackAlerts } from "./openstack-alerts";
+import { volumeUsage } from "./volumes";
 
-interface Alert {
+export interface Alert {
   /** PromQL. Each exporter runs several times, so what it says of Kubernetes is aggregated. */
   expr: string;
   /** How long the expression must hold before the alert fires. */
   seconds: number;
   /** Critical: users notice it now. */
-  severity: "critical" | "warning";
+  severity: "critical" | "warning" | "none";
   /** `{name}` stands for the value of a label. */
   summary: string;
   remedy: string;
@@ -25,9 +27,54 @@ const withoutPods = (kind: string, wanted: string): string =>
     and time() - kube_${kind}_created > ${startup} unless kube_${kind}_deletion_timestamp,
     "workload", "$1", "${kind}", "(.*)")`;
 
-/** test/drills/8-alerts.test.ts has a fault for each. */
+/** Compute groups and gateway nodes have DaemonSets of their own, which may leave the default one no node. */
+const isReplaced = (daemonSet: string, others: string): string =>
+  `(kube_daemonset_status_desired_number_scheduled{daemonset="${daemonSet}"} == 0
+    and on () kube_daemonset_status_number_ready{daemonset=~"${others}"} > 0)`;
+
+/** test/drills/8-alerts.test.ts requires a fault for each. */
 export const alerts = (brokers: number) =>
   ({
+    ...openstackAlerts,
+    Watchdog: {
+      expr: "vector(1)",
+      seconds: 0,
+      severity: "none",
+      summary: "Alerting works. This alert always fires",
+      remedy: "route it to a dead man's switch",
+    },
+    PublicEndpointDown: {
+      expr: 'probe_success{job="public"} == 0',
+      seconds: 60,
+      severity: "critical",
+      summary: "https://{service} does not respond to the cluster's pods",
+      remedy: "kubectl get gateways,httproutes -n openstack",
+    },
+    CertificateExpiring: {
+      expr: "min by (service) (probe_ssl_earliest_cert_expiry) - time() < 14 * 86400",
+      seconds: 30,
+      severity: "warning",
+      summary: "The certificate of {service} expires in less than 14 days",
+      remedy: "kubectl describe certificates -n openstack",
+    },
+    VolumeFillingUp: {
+      expr: `${volumeUsage} > 0.85`,
+      // The kubelet measures only every one to two minutes.
+      seconds: 0,
+      severity: "warning",
+      summary: "The volume {persistentvolumeclaim} is more than 85 % full",
+      remedy: "expand it; docs/storage.md",
+    },
+    DaemonSetWithoutPods: {
+      expr: `max by (namespace, daemonset) (kube_daemonset_status_number_ready == 0
+        and time() - kube_daemonset_created > ${startup}
+        unless ${isReplaced("nova-compute", "nova-compute-.+")}
+        unless ${isReplaced("ovn-controller", "ovn-gateway")})`,
+      seconds: 60,
+      severity: "critical",
+      summary: "No pod of {daemonset} is ready, or no node matches its selector",
+      remedy: "kubectl describe daemonset -n {namespace} {daemonset}",
+    },
     ApiDown: {
       expr: 'probe_success{job="api"} == 0',
       seconds: 60,
@@ -123,24 +170,33 @@ export const alerts = (brokers: number) =>
       remedy: "kubectl describe cronjob -n openstack backup-points backup-drill",
     },
     ExporterDown: {
-      expr: 'max by (job) (up{job=~"api|database|kubernetes|ovn"}) == 0 or absent(up{job="kubernetes"})',
+      expr: `max by (job) (up{job=~"api|database|kubernetes|openstack|ovn|volumes"}) == 0 or absent(up{job="kubernetes"})
+        or max by (job, service) (openstack_query_success) == 0`,
       seconds: 60,
       severity: "warning",
       summary: "Metrics of {job} are missing, so its alerts cannot fire",
-      remedy: "kubectl describe deployment -n openstack exporters-{job}",
+      remedy: "kubectl logs -n openstack -l app.kubernetes.io/name=exporters --prefix",
     },
   }) satisfies Record<string, Alert>;
 
 const template = (text: string): string => text.replaceAll(/\{(\w+)\}/g, "{{ $$labels.$1 }}");
 
-export function alertRules({ namespace, queue }: MonitoringArgs): KubeObject {
+export function alertRules({
+  namespace,
+  queue,
+  runbookUrl = "docs/troubleshooting.md",
+}: MonitoringArgs): KubeObject {
   const rules = Object.entries(alerts(queue.replicas)).map(
     ([alert, { expr, seconds, severity, summary, remedy }]) => ({
       alert,
       expr: expr.replaceAll(/\s+/g, " "),
       for: `${seconds}s`,
       labels: { severity },
-      annotations: { summary: template(summary), remedy: template(remedy) },
+      annotations: {
+        summary: template(summary),
+        remedy: template(remedy),
+        runbook_url: `${runbookUrl}#${alert.toLowerCase()}`,
+      },
     }),
   );
   return customResource("PrometheusRule", "alerts", namespace, { groups: [{ name: "cloud", rules }] });

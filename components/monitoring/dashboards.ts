@@ -4,6 +4,8 @@ import type { KubeObject } from "../chart";
 import { failedRequests } from "./alerts";
 import type { MonitoringArgs } from "./monitoring";
 import { metadataOf } from "./objects";
+import { capacityUsage, networkUsage } from "./openstack-alerts";
+import { volumeUsage } from "./volumes";
 
 const requests = "sum by (service) (rate(envoy_cluster_upstream_rq[$window]))";
 const backups = '{cronjob=~"backup-(points|drill)"}';
@@ -17,6 +19,15 @@ export const dashboards: Record<string, Record<string, string>> = {
     "Failed requests per second": `sum by (service) (rate(${failedRequests}[$window])) or 0 * ${requests}`,
     "Milliseconds per request, 95th percentile":
       "histogram_quantile(0.95, sum by (service, le) (rate(envoy_cluster_upstream_rq_time_bucket[$window])))",
+  },
+  OpenStack: {
+    "Services and agents down":
+      "sum by (binary) (1 - max by (binary, host) (openstack_service_up or ovn_agent_up))",
+    "Capacity usage ratio": capacityUsage,
+    "IPv4 address usage ratio": networkUsage,
+    "Resources by status": "max by (kind, status) (openstack_resources) or on () vector(0)",
+    "Resources that failed in the last hour": "max by (kind) (openstack_resources_failed)",
+    "Resources stuck": "max by (kind) (openstack_resources_stuck)",
   },
   Database: {
     Answers: "min by (server) (min_over_time(mysql_up[$window]))",
@@ -45,6 +56,7 @@ export const dashboards: Record<string, Record<string, string>> = {
     "Nodes ready": 'min by (node) (kube_node_status_condition{condition="Ready", status="true"})',
     "Replicas as a share of the autoscaler's maximum":
       "max by (horizontalpodautoscaler) (kube_horizontalpodautoscaler_status_current_replicas / kube_horizontalpodautoscaler_spec_max_replicas)",
+    "Volume usage ratio": volumeUsage,
     "Container restarts":
       "sum by (namespace) (max without (instance) (increase(kube_pod_container_status_restarts_total[$window])))",
   },

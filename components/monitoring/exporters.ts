@@ -1,15 +1,29 @@
 import { stringify } from "yaml";
 import type { DatabaseAccount } from "../infrastructure";
 import { identityVolume, ovnIdentity, ovnPorts } from "../openstack/ovn/access";
+import { envoy } from "../service/egress";
 import { programs, programText, pythonCommand } from "../service/program";
 import { type ServiceValues, values, type WorkloadValues } from "../service/values";
 import type { MonitoringArgs } from "./monitoring";
+import { openstackExporter, openstackExporterPort } from "./openstack-exporter";
 
-export const exporterPorts = { api: 9115, database: 9104, ovn: 9476, kubernetes: 8080 };
+export const exporterPorts = {
+  api: 9115,
+  database: 9104,
+  ovn: 9476,
+  kubernetes: 8080,
+  openstack: openstackExporterPort,
+};
 
 /** Where pods reach the services that answer requests. */
 export const apiUrls = ({ services }: MonitoringArgs): string[] =>
   services.filter(({ publicUrl }) => publicUrl !== "").map(({ internalUrl }) => internalUrl);
+
+/** The gateway has one certificate for all hostnames, so Keystone's stands for them. */
+export const publicTlsUrls = ({ services }: MonitoringArgs): string[] =>
+  services
+    .filter(({ service, publicUrl }) => service === "keystone" && publicUrl.startsWith("https:"))
+    .map(({ publicUrl }) => publicUrl);
 
 const configuration = "/etc/exporter";
 const authority = "/etc/authority";
@@ -17,14 +31,17 @@ const authority = "/etc/authority";
 /** The values of charts/openstack-service for what turns the state of a cloud into metrics. */
 export function exporterValues(args: MonitoringArgs, account: DatabaseAccount): ServiceValues {
   const { database, neutron, replicas } = args;
+  const openstack = openstackExporter(args, account);
   const workloads = {
     api: blackboxExporter(args),
     database: mysqldExporter(args, account),
     kubernetes: kubeStateMetrics(args),
+    ...(openstack && { openstack: openstack.workload }),
     ...(neutron ? { ovn: ovnExporter(neutron.image) } : {}),
   };
   const ports = new Set([
     database.port,
+    account.readerPort ?? database.port,
     ...apiUrls(args).map((url) => Number(new URL(url).port)),
     ...(neutron ? [ovnPorts.nb.clients, ovnPorts.sb.clients] : []),
   ]);
@@ -35,6 +52,7 @@ export function exporterValues(args: MonitoringArgs, account: DatabaseAccount): 
       "blackbox.yaml": blackboxModules(args),
       "my.cnf": `[client]\nuser = ${account.user}\nssl-ca = ${authority}/ca.crt\n`,
       "ovn_exporter.py": programText("ovn_exporter.py"),
+      ...openstack?.files,
     },
     defaultResources: { requests: { cpu: "10m", memory: "32Mi" }, limits: { memory: "512Mi" } },
     workloads: Object.fromEntries(
@@ -44,7 +62,14 @@ export function exporterValues(args: MonitoringArgs, account: DatabaseAccount): 
         { ...workload, replicas, clients: ["exporters"] },
       ]),
     ),
-    egress: [...ports].map((port) => ({ port, namespace: database.namespace })),
+    egress: [
+      ...[...ports].map((port) => ({ port, namespace: database.namespace })),
+      // A gateway that the stack does not manage can be in any namespace.
+      ...publicTlsUrls(args).flatMap((url) => [
+        { port: Number(new URL(url).port || 443) },
+        { port: envoy.https },
+      ]),
+    ],
   });
 }
 
@@ -61,6 +86,15 @@ const blackboxExporter = ({ internalTls }: MonitoringArgs): WorkloadValues => ({
 const blackboxModules = ({ internalTls }: MonitoringArgs): string =>
   stringify({
     modules: {
+      // It sends no credentials, and must also read an expired certificate, or one of a private CA.
+      public: {
+        prober: "http",
+        http: {
+          valid_status_codes: [300],
+          preferred_ip_protocol: "ip4",
+          tls_config: { insecure_skip_verify: true },
+        },
+      },
       // The module of a probe that names none.
       http_2xx: {
         prober: "http",
@@ -101,7 +135,7 @@ const mysqldExporter = ({ images, database }: MonitoringArgs, account: DatabaseA
 /** By API group. No Secrets and no ConfigMaps. */
 const watched = {
   "": ["nodes", "pods"],
-  apps: ["deployments", "statefulsets"],
+  apps: ["daemonsets", "deployments", "statefulsets"],
   autoscaling: ["horizontalpodautoscalers"],
   batch: ["cronjobs"],
 };

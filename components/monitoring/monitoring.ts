@@ -3,6 +3,7 @@ import type { Images } from "../../releases/images";
 import { HelmChart, type Patch, registerObject } from "../chart";
 import type { Database, InternalAuthority, Queue, Storage } from "../infrastructure";
 import { ownChart } from "../infrastructure/charts";
+import { columnGrant } from "../infrastructure/database-account";
 import { growVolumes } from "../infrastructure/grow-volumes";
 import { patched } from "../infrastructure/register";
 import type { Neutron, OpenStackService } from "../openstack";
@@ -11,8 +12,11 @@ import { accessObjects } from "./access";
 import { alertRules } from "./alerts";
 import { dashboardFiles } from "./dashboards";
 import { exporterValues } from "./exporters";
+import { grafanaDashboards } from "./grafana";
+import { readableColumns } from "./openstack-exporter";
 import { alertmanager, prometheus, prometheusPods } from "./servers";
 import { scrapeTargets } from "./targets";
+import { kubeletAccess, volumeMonitor } from "./volumes";
 
 export interface MonitoringArgs {
   /** Of Prometheus and Alertmanager; an operator must watch it. Exporters run beside the database. */
@@ -36,6 +40,10 @@ export interface MonitoringArgs {
   retention: string;
   /** Volume of each Prometheus. */
   storage: Storage;
+  /** The page whose sections alerts link to. Default: docs/troubleshooting.md. */
+  runbookUrl?: string;
+  /** Where the Grafana runs that may query Prometheus. Default: none may. */
+  grafanaNamespace?: string;
   /** Applied to the objects of the exporters. */
   exporterPatches?: Patch[];
   /** Applied to all other objects: Prometheus, Alertmanager, the PrometheusRule. */
@@ -54,7 +62,10 @@ export class Monitoring extends pulumi.ComponentResource {
         alertmanager(args),
         alertRules(args),
         dashboardFiles(args),
+        ...grafanaDashboards(args),
         ...scrapeTargets(args),
+        volumeMonitor(args),
+        ...kubeletAccess(args),
         ...accessObjects(args),
       ],
       args.patches,
@@ -77,6 +88,13 @@ export class Monitoring extends pulumi.ComponentResource {
     // Status and variables of a server take no privilege.
     const account = args.database.account("monitoring", [], { parent: this });
     const services = pulumi.all(args.services.map(({ ready }) => ready));
+    const tablesExist = services.apply((ready) => [...account.ready, ...ready.flat()]);
+    const grants = Object.entries(readableColumns(args)).map(([table, columns]) =>
+      registerObject(`${name}-grant-${table}`, columnGrant(args.database, account.user, table, columns), {
+        parent: this,
+        dependsOn: tablesExist,
+      }),
+    );
     return new HelmChart(
       `${name}-exporters`,
       {
@@ -87,7 +105,7 @@ export class Monitoring extends pulumi.ComponentResource {
         patches: args.exporterPatches,
         secretVersions: { [account.secretName]: account.version },
       },
-      { parent: this, dependsOn: services.apply((ready) => [...account.ready, ...ready.flat()]) },
+      { parent: this, dependsOn: tablesExist.apply((ready) => [...ready, ...grants]) },
     );
   }
 }

@@ -3,6 +3,7 @@ import { podNames } from "../chart/stateful-set";
 import { mebibytes } from "../infrastructure/resources";
 import type { MonitoringArgs } from "./monitoring";
 import { customResource, podsOf } from "./objects";
+import { kubeletScrapeClass } from "./volumes";
 
 /** The operator names pods `prometheus-cloud-0`, and reads receivers from the Secret `alertmanager-cloud`. */
 const name = "cloud";
@@ -23,6 +24,7 @@ export const prometheus = (args: MonitoringArgs): KubeObject =>
     serviceMonitorSelector: {},
     probeSelector: {},
     ruleSelector: {},
+    scrapeClasses: [kubeletScrapeClass],
     serviceDiscoveryRole: "EndpointSlice",
     alerting: { alertmanagers: [{ name: "alertmanager-operated", port: "web" }] },
     configMaps: ["dashboards"],

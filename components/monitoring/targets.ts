@@ -1,7 +1,8 @@
 import type { KubeObject } from "../chart";
-import { apiUrls, exporterPorts } from "./exporters";
+import { apiUrls, exporterPorts, publicTlsUrls } from "./exporters";
 import type { MonitoringArgs } from "./monitoring";
 import { customResource, podsOf } from "./objects";
+import { measuredServices } from "./openstack-exporter";
 
 /** What Prometheus reads. The name of each is the label `job` of its metrics. */
 export function scrapeTargets(args: MonitoringArgs): KubeObject[] {
@@ -10,9 +11,17 @@ export function scrapeTargets(args: MonitoringArgs): KubeObject[] {
     neutron && `${neutron.ovn.northbound},${neutron.ovn.southbound}`.replaceAll("ssl:", "").split(",");
   return [
     ...probe("api", apiUrls(args), args, { targetLabel: "service", regex: "https?://([a-z]+)-.*" }),
+    ...probe("public", publicTlsUrls(args), args, { targetLabel: "service", regex: "https://(.*)" }),
     ...probe("database", database.servers, args),
     ...probe("ovn", ovnServers ?? [], args),
     podMonitor("queue", args, database.namespace, podsOf(queue.name, "rabbitmq"), { port: "prometheus" }),
+    ...(measuredServices(args).length > 0
+      ? [
+          podMonitor("openstack", args, database.namespace, podsOf("exporters", "openstack"), {
+            port: "server",
+          }),
+        ]
+      : []),
     // Its labels `namespace` and `pod` are of what it describes.
     podMonitor("kubernetes", args, database.namespace, podsOf("exporters", "kubernetes"), {
       port: "server",
@@ -35,14 +44,16 @@ export function scrapeTargets(args: MonitoringArgs): KubeObject[] {
 
 /** Servers that an exporter asks by their addresses: one that is gone is reported, where a pod would just be missing. */
 function probe(
-  job: keyof typeof exporterPorts,
+  job: keyof typeof exporterPorts | "public",
   targets: string[],
   { namespace, database }: MonitoringArgs,
   label = { targetLabel: "server", regex: String.raw`([^.]+)\..*` },
 ): KubeObject[] {
+  const exporter = job === "public" ? "api" : job;
   const spec = {
     jobName: job,
-    prober: { url: `exporters-${job}.${database.namespace}.svc:${exporterPorts[job]}` },
+    ...(job === "public" && { module: job }),
+    prober: { url: `exporters-${exporter}.${database.namespace}.svc:${exporterPorts[exporter]}` },
     targets: {
       staticConfig: { static: targets, relabelingConfigs: [{ sourceLabels: ["instance"], ...label }] },
     },

@@ -1,6 +1,7 @@
 import type { Policies } from "../../releases/catalogue/policies";
 import type { ApiName } from "../../releases/services";
 import type { Configuration, Groups, OptionValue } from "./configuration";
+import type { DatabaseMetrics } from "./metrics";
 import { environment, PROGRAMS } from "./program";
 import type { EnvValues, PodValues, VolumeValues, WorkloadValues } from "./values";
 
@@ -27,6 +28,9 @@ export interface ServiceDescription<Options = Configuration> {
   caching?: boolean;
   /** Libraries that all others use, and whose options it does not know. */
   without?: ("oslo.log" | "oslo.middleware")[];
+  /** Whether its request context can hold a password. It then never logs JSON, in which oslo.log includes the whole context. */
+  hasSecretContext?: true;
+  metrics?: DatabaseMetrics;
   /** Defaults of the service's own, best as `config("nova", ...)`; what services share goes into the first file. */
   config: Options;
   /** Deprecated options that `config` still needs. Previews do not warn of them. */

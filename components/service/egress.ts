@@ -45,7 +45,7 @@ function namespacePorts(
  * The load balancer's address is translated to an Envoy pod before policies apply, and Envoy Gateway serves the listeners
  * 80 and 443 on these unprivileged ports.
  */
-const envoy = { namespace: "operators", http: 10080, https: 10443 };
+export const envoy = { namespace: "operators", http: 10080, https: 10443 };
 
 function gatewayRules({ gateway, publicUrl }: Surroundings): Rules {
   if (!gateway) return [];

@@ -16,6 +16,7 @@ import { filledSecret } from "./filled-secret";
 import { hostDatabasePolicies } from "./host-network";
 import { decoupleJobs } from "./job-config";
 import { limitsSecrets } from "./limits";
+import type { DatabaseMetrics } from "./metrics";
 import { withProgramFolders } from "./program-folders";
 import { internalUrl } from "./service-url";
 import { serviceValues } from "./service-values";
@@ -54,6 +55,10 @@ export interface OpenStackServiceArgs<Options = Configuration> {
   internalTls?: InternalAuthority;
   /** Whether its APIs log CADF audit events. Default: false. */
   audit?: boolean;
+  /** Default: text. */
+  logFormat?: "text" | "json";
+  /** Age at which records of deleted resources are purged, if the service keeps any. Default: depends on the service. */
+  purgeAfterDays?: number;
   /** Saves the databases before they change. Default: nobody does. */
   backups?: ServiceBackups;
   /** The identity service; only Keystone itself has none. */
@@ -127,6 +132,8 @@ export class OpenStackService extends pulumi.ComponentResource {
   readonly service: string;
   /** What differs from the service's own rules on who may do what. */
   readonly policies: Policies;
+  /** What monitoring reads from its databases. */
+  readonly metrics?: DatabaseMetrics;
   private rendered: KubeObject[] | undefined;
   private readonly own = new Map<string, Credentials>();
 
@@ -142,6 +149,7 @@ export class OpenStackService extends pulumi.ComponentResource {
     const args = given as OpenStackServiceArgs;
     this.service = description.name;
     this.policies = { ...description.policies, ...args.policies };
+    this.metrics = description.metrics;
     this.release = args.release;
     this.image = args.image;
     this.publicUrl = args.publicUrl;
@@ -300,6 +308,7 @@ function surroundings(
     ...{ replicas, resources, requests, autoscaleAt },
     proxyImage: args.proxyImage,
     audit: args.audit,
+    logFormat: args.logFormat,
     volumes: { storageClass: args.storageClass, retain: args.retain },
     workers: args.workers ?? 1,
     config: args.config ?? {},

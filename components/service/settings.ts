@@ -52,6 +52,11 @@ export const serviceSettings = z.strictObject({
 });
 export type ServiceSettings = z.output<typeof serviceSettings>;
 
+/** For the services that keep records of deleted resources. Their purge commands refuse an age that reaches before 1970. */
+export const purgingSettings = serviceSettings.extend({
+  purgeAfterDays: z.int().min(1).max(18_000).optional(),
+});
+
 /** Private CIDRs from which users may have a service download. */
 export const webServers = z
   .array(z.string().refine(isCidr, "a CIDR such as 10.1.2.0/24, or 10.1.2.3/32 for a single address"))

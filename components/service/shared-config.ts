@@ -14,7 +14,7 @@ export function sharedConfiguration(description: ServiceDescription, around: Sur
   if (!isIni(file)) return {};
   return {
     [file]: {
-      ...(without.includes("oslo.log") ? {} : { DEFAULT: { use_stderr: true } }),
+      ...(without.includes("oslo.log") ? {} : { DEFAULT: logOptions(description, around) }),
       ...databaseGroups(description),
       ...(around.queue ? messagingGroups(description, around) : {}),
       ...(description.caching ? cacheGroups(around) : {}),
@@ -25,6 +25,15 @@ export function sharedConfiguration(description: ServiceDescription, around: Sur
     },
   };
 }
+
+export const logOptions = (
+  { hasSecretContext }: Pick<ServiceDescription, "hasSecretContext">,
+  { logFormat }: Pick<Surroundings, "logFormat">,
+): { use_stderr: true } | { use_json: true; log_file: string } =>
+  logFormat === "json" && !hasSecretContext
+    ? // With use_stderr, oslo.log of 2024.1 ends each line with a color code.
+      { use_json: true, log_file: "/dev/stderr" }
+    : { use_stderr: true };
 
 /** Environment variables of every container that runs the service's own programs. */
 export function sharedEnvironment(

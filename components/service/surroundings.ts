@@ -36,6 +36,7 @@ export interface Surroundings {
   /** Who may do what, over the service's own rules. */
   policies?: Policies;
   audit?: boolean;
+  logFormat?: "text" | "json";
   /** Name of the last restore of its databases. */
   restore?: string;
   /** Nothing for a service without databases. */

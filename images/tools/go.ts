@@ -15,6 +15,8 @@ export interface GoProgram {
   package: string;
   /** Values for string variables of the linked packages: `import/path.Name` -> value. */
   variables?: Record<string, string>;
+  /** Build tags. */
+  tags?: string[];
   /** Files to replace in a required module: path in that module -> path in this one. */
   patched?: { module: string; files: Record<string, string> };
   /** Files that the module embeds and another module holds: paths in that one, by file name. */
@@ -30,6 +32,7 @@ const hashOfProgram = (program: GoProgram) =>
       program.package,
       ...linked(program),
       ...compilerFlags,
+      ...(program.tags ?? []),
       ...(program.embedded ? [JSON.stringify(program.embedded)] : []),
       ...(program.patched ? [JSON.stringify(program.patched)] : []),
     ],
@@ -47,6 +50,7 @@ export async function buildGo(program: GoProgram): Promise<string> {
     mkdirSync(logs, { recursive: true });
     const ldflags = ["-s", "-w", ...linked(program)].join(" ");
     const options = ["-mod=readonly", "-trimpath", "-ldflags", ldflags, ...compilerFlags];
+    if (program.tags) options.push("-tags", program.tags.join());
     const scratch = join(draft, "scratch");
     options.push(...(await overlay(program)), ...(await patch(program, scratch)));
     await run("go", ["build", ...options, "-o", join(draft, name), program.package], {

@@ -4,7 +4,8 @@ import { alerts } from "../../components/monitoring/alerts";
 import { dashboards } from "../../components/monitoring/dashboards";
 import { pidOf } from "../../local/node/process";
 import { inNewPage, openBrowser, screenshot } from "../support/browser";
-import { endpoints, eventually, kubectl, mariadb, namespace, secret, up } from "../support/cloud";
+import { endpoints, eventually, kubectl, namespace, sql, up } from "../support/cloud";
+import { cloudFaults } from "../support/cloud-faults";
 import { authorized, call } from "../support/ha/api-clients";
 import { type Loop, loop } from "../support/ha/loop";
 import { monitoring, query, type Receiver, startReceiver, untilSilent, urlsOf } from "../support/monitoring";
@@ -35,11 +36,6 @@ after(async () => {
 });
 
 const inCloud = (...args: string[]) => kubectl("-n", namespace, ...args);
-
-async function sql(statement: string): Promise<void> {
-  const { code, stderr } = await mariadb("root", (await secret("database-root")).password!, statement);
-  assert.equal(code, 0, stderr);
-}
 
 interface Fault {
   alerts: string[];
@@ -118,7 +114,10 @@ test("Every alert has a fault", () => {
   const drilled = Object.values(rounds)
     .flat()
     .flatMap(({ alerts }) => alerts);
-  assert.deepEqual(drilled.sort(), Object.keys(alerts(1)).sort());
+  assert.deepEqual(
+    [...drilled, ...Object.keys(cloudFaults), "Watchdog"].sort(),
+    Object.keys(alerts(1)).sort(),
+  );
 });
 
 for (const [title, faults] of Object.entries(rounds))

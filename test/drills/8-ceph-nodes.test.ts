@@ -1,28 +1,13 @@
 // @needs empty-cluster
 // @timeout 5400
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { text } from "node:stream/consumers";
 import { before, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { parse } from "yaml";
 import { run } from "../../lib/run";
 import { runInCeph } from "../../local/ceph/daemons";
-import { updateCephOverlays } from "../../local/ceph/overlay";
-import { cephOverlays } from "../../local/environment";
-import { up } from "../../local/up";
-import { cloudSettings } from "../../settings/read";
-import { type Api, apiAs } from "../support/api";
-import {
-  assertVerified,
-  clonesOf,
-  guestResources,
-  localCeph,
-  serveGuestImage,
-  writeOverlay,
-} from "../support/ceph";
+import type { Api } from "../support/api";
+import { startBaseWithCeph } from "../support/base-with-ceph";
+import { assertVerified, clonesOf } from "../support/ceph";
 import { eventually } from "../support/cloud";
 import {
   attach,
@@ -34,6 +19,7 @@ import {
   imageNamed,
   type Instance,
   ssh,
+  startPing,
   untilActive,
   untilStatus,
 } from "../support/instances";
@@ -48,16 +34,7 @@ let written: string;
 const act = (action: object) => api("compute", `POST /servers/${instance.id}/action`, action);
 
 before(async () => {
-  updateCephOverlays(cloudSettings({ footprint: "base", domain: "genestack.test", ceph: localCeph }));
-  const overlay = writeOverlay("base", {
-    ...parse(readFileSync(join(cephOverlays, "Pulumi.base.yaml"), "utf8")).config,
-    "genestack:release": "2026.1",
-    "genestack:services": ["keystone", "glance", "placement", "cinder", "neutron", "nova"],
-    "genestack:ceph": localCeph,
-    "genestack:resources": guestResources(await serveGuestImage()),
-  });
-  Object.assign(process.env, await up({ stack: "base", cluster: "local", overlay }));
-  api = await apiAs();
+  api = await startBaseWithCeph({ "genestack:release": "2026.1" });
 });
 
 test("genestack verify passes", async (context) => context.diagnostic((await assertVerified()).text));
@@ -72,18 +49,14 @@ test("An instance with an attached volume is live-migrated under a ping", async 
   written = await fill(instance, "/dev/vdb");
 
   const source = instance.host;
-  const ping = spawn("ping", ["-i", "0.2", instance.address]);
-  context.after(() => ping.kill());
-  const output = text(ping.stdout);
+  const stopPing = startPing(context, instance.address);
   await act({ "os-migrateLive": { host: null, block_migration: "auto" } });
   instance = await untilActive(api, instance.id);
   await sleep(10_000);
-  ping.kill("SIGINT");
-  const [summary, sent, received] = /(\d+) packets transmitted, (\d+) received.*/.exec(await output)!;
-  context.diagnostic(summary);
+  const lost = await stopPing();
 
   assert.notEqual(instance.host, source);
-  assert.ok(Number(sent) - Number(received) <= 25, summary);
+  assert.ok(lost <= 25);
   assert.equal(await ssh(instance, "cat /proc/sys/kernel/random/boot_id"), bootId);
   assert.equal(await checksum(instance, "/dev/vdb"), written);
 });

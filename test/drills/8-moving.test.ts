@@ -119,9 +119,9 @@ test("A server of a node that is lost is started on another one, and the node gi
 const running = async () =>
   (await run("ps", ["-eo", "comm="])).split("\n").filter((name) => name.startsWith("qemu-system")).length;
 
-test("A compute node is removed, as docs/compute.md says, and leaves no rows behind", async () => {
+test("A compute node is removed, and leaves no rows behind", async () => {
   const node = await hostOf("moved");
-  await run("sh", ["-euc", removalOf(node)], { timeout: 900 });
+  await run("genestack", ["node", "remove", node, "--yes"], { timeout: 900 });
   assert.notEqual(await hostOf("moved"), node);
   const rows = await Promise.all([
     client("compute", "service", "list", "-f", "value", "-c", "Host"),
@@ -140,10 +140,4 @@ test("A compute node is removed, as docs/compute.md says, and leaves no rows beh
   assert.ok(await isUp(node));
 });
 
-const manual = () => readFileSync(join(project, "docs/compute.md"), "utf8");
-
-/** The manual's commands for a node that goes. */
-function removalOf(node: string): string {
-  const [, commands] = /## Remove a compute node\n.*?```sh\n(.*?)```/s.exec(manual())!;
-  return commands!.replace(/^node=.*$/m, `node=${node}`);
-}
+const manual = () => readFileSync(join(project, "docs/node-maintenance.md"), "utf8");

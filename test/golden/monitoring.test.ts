@@ -17,7 +17,10 @@ const preview = async (monitoring: object) =>
 let unwatched: Awaited<ReturnType<typeof preview>>;
 let watched: typeof unwatched;
 before(async () => {
-  [unwatched, watched] = await Promise.all([preview({}), preview({ enabled: true })]);
+  [unwatched, watched] = await Promise.all([
+    preview({}),
+    preview({ enabled: true, grafanaNamespace: "site" }),
+  ]);
 });
 
 const ofKind = (...kinds: string[]) =>
@@ -55,7 +58,7 @@ test("Metrics reach Prometheus, and nobody else", () => {
     labels: { "app.kubernetes.io/name": "prometheus" },
   };
   const stranger = { ...prometheus, namespace: "default" };
-  for (const name of ["api", "database", "kubernetes", "ovn"]) {
+  for (const name of ["api", "database", "kubernetes", "openstack", "ovn"]) {
     const exporter = pod(`exporters-${name}`);
     assert.ok(may(prometheus, exporter, exporter.ports!.server!), name);
     assert.ok(!may(stranger, exporter, exporter.ports!.server!), name);
@@ -64,9 +67,12 @@ test("Metrics reach Prometheus, and nobody else", () => {
   assert.ok(may(pod("exporters-ovn"), pod("ovn-nb"), 6641));
   assert.ok(!may(pod("exporters-api"), pod("ovn-nb"), 6641));
   assert.ok(!may(stranger, prometheus, 9090));
+  const grafana = { namespace: "site", labels: { "app.kubernetes.io/name": "grafana" } };
+  assert.ok(may(grafana, prometheus, 9090));
+  assert.ok(!may({ ...grafana, labels: {} }, prometheus, 9090));
 });
 
-test("Nothing of it may read the cloud's Secrets or tables", () => {
+test("Nothing of it may read the cloud's Secrets or whole tables", () => {
   const added = watched
     .filter(({ urn }) => !unwatched.some((one) => one.urn === urn))
     .map(({ object }) => object);
@@ -75,5 +81,8 @@ test("Nothing of it may read the cloud's Secrets or tables", () => {
     readers.map(({ metadata }) => metadata.namespace),
     ["openstack-monitoring"],
   );
-  assert.ok(!added.some(({ kind }) => kind === "Grant"));
+  const grants = added.filter(({ kind }) => kind === "Grant").map(({ spec }) => spec);
+  assert.deepEqual([...new Set(grants.map(({ database }) => database))], ["neutron"]);
+  for (const privilege of grants.flatMap(({ privileges }) => privileges))
+    assert.match(privilege, /^SELECT \(`\w+`\)$/);
 });

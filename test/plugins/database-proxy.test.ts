@@ -3,10 +3,11 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
+import { type AddressInfo, connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { parse } from "yaml";
 import { ownChart } from "../../components/infrastructure/charts";
 import { eventually } from "../support/cloud";
@@ -14,7 +15,7 @@ import { unpackHaproxy } from "../support/haproxy";
 import { helm } from "../support/plain-chart";
 import { send } from "../support/requests";
 
-test("reads go to the secondary Service, then to the healthy nodes, and last to the writer", async (context) => {
+async function startProxy(context: TestContext) {
   const folder = mkdtempSync(join(tmpdir(), "genestack-haproxy-"));
   context.after(() => rmSync(folder, { recursive: true }));
   const [loader, ...haproxy] = await unpackHaproxy(folder);
@@ -22,11 +23,13 @@ test("reads go to the secondary Service, then to the healthy nodes, and last to 
   // One HTTP server stands in for each Service, and answers with its name.
   const unhealthy = new Set<string>();
   const env: Record<string, string> = {};
+  const seen = { checks: 0 };
   let port = 0;
   const listen = async (name: string, address: string, at: number) => {
     const server = createServer((_, response) =>
       response.writeHead(unhealthy.has(name) ? 503 : 200).end(name),
     );
+    server.on("request", ({ url }) => url === "/readiness" && seen.checks++);
     context.after(() => server.close());
     await once(server.listen(at, address), "listening");
     return { server, port: (server.address() as AddressInfo).port };
@@ -53,6 +56,7 @@ test("reads go to the secondary Service, then to the healthy nodes, and last to 
     file,
     configuration.replace("bind :", "bind 127.0.2.1:").replace("bind :3307", `bind 127.0.2.2:${port}`),
   );
+  writeFileSync(join(folder, "idle.lua"), parse(stdout).data["idle.lua"]);
   const proxy = spawn(loader, [...haproxy, "-db", "-q", "-f", file], { env });
   context.after(() => proxy.kill());
 
@@ -62,6 +66,11 @@ test("reads go to the secondary Service, then to the healthy nodes, and last to 
       assert.deepEqual([...new Set(answers.map(({ text }) => text))].sort(), expected);
       return true;
     });
+  return { routesTo, unhealthy, servers, seen, port };
+}
+
+test("reads go to the secondary Service, then to the healthy nodes, and last to the writer", async (context) => {
+  const { routesTo, unhealthy, servers } = await startProxy(context);
   await routesTo(["secondary"]);
   unhealthy.add("c");
   await routesTo(["a", "b"]);
@@ -73,4 +82,28 @@ test("reads go to the secondary Service, then to the healthy nodes, and last to 
   await routesTo(["secondary"]);
   servers[0]!.server.close();
   await routesTo(["a", "b", "c"]);
+});
+
+test("a proxy checks only while it has clients, or has lost the primary", async (context) => {
+  const { servers, seen, port } = await startProxy(context);
+  const checks = await eventually("the checks pause", 30, async () => {
+    const before = seen.checks;
+    await sleep(3000);
+    return seen.checks === before ? before : 0;
+  });
+  const open = () => connect(port, "127.0.2.1").resume();
+
+  // A probe of the kubelet meets a failover, which marks the primary down. Two checks bring it back.
+  const primary = servers[1]!.server.close();
+  const probe = open();
+  await once(servers[2]!.server, "connection");
+  probe.destroy();
+  primary.listen(port, "127.0.1.2");
+  await sleep(8000);
+  assert.equal(seen.checks, checks);
+
+  const client = open();
+  await once(primary, "connection", { signal: AbortSignal.timeout(30_000) });
+  await eventually("the checks resume", 30, async () => seen.checks > checks);
+  client.destroy();
 });

@@ -69,6 +69,13 @@ export function mariadb(user: string, password: string, sql: string): Promise<Ru
   return attempt("kubectl", exec, { input: `${password}\n`, timeout: 60 });
 }
 
+/** Runs SQL as root. */
+export function sql(statement: string): Promise<string> {
+  const client = 'MYSQL_PWD="$MARIADB_ROOT_PASSWORD" exec mariadb --user=root --skip-column-names';
+  const exec = ["exec", "-i", "-n", namespace, "database-0", "-c", "mariadb", "--", "sh", "-c", client];
+  return run("kubectl", exec, { input: statement, timeout: 60 });
+}
+
 /** A pulumi command, with settings beside those of the stack's file; the file itself stays as it is. */
 export async function pulumi(args: string[], overlay: Overlay = {}, stack = "aio"): Promise<RunResult> {
   const folder = join(project, ".genestack", "test");

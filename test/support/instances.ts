@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import type { TestContext } from "node:test";
 import { state } from "../../lib/paths";
 import { run } from "../../lib/run";
 import type { Api } from "./api";
@@ -30,7 +33,11 @@ export async function untilStatus(api: Api, type: string, path: string, status: 
 
 export async function untilActive(api: Api, id: string): Promise<Instance> {
   const server = await untilStatus(api, "compute", `/servers/${id}`, "ACTIVE");
-  return { id, address: server.addresses.external[0].addr, host: server["OS-EXT-SRV-ATTR:host"] };
+  return {
+    id,
+    address: Object.values<any>(server.addresses)[0][0].addr,
+    host: server["OS-EXT-SRV-ATTR:host"],
+  };
 }
 
 export const imageNamed = async (api: Api, name: string) =>
@@ -81,6 +88,19 @@ export async function ssh({ address }: Instance, command: string): Promise<strin
   const args = ["-i", key, ...options.flatMap((option) => ["-o", option]), `root@${address}`, command];
   const [output] = await eventually(command, 290, async () => [await run("ssh", args, { timeout: 90 })]);
   return output!.trim();
+}
+
+/** Pings five times a second. The result stops that, and returns how many packets were lost. */
+export function startPing(context: TestContext, address: string): () => Promise<number> {
+  const ping = spawn("ping", ["-i", "0.2", address]);
+  context.after(() => ping.kill());
+  const output = text(ping.stdout);
+  return async () => {
+    ping.kill("SIGINT");
+    const [summary, sent, received] = /(\d+) packets transmitted, (\d+) received.*/.exec(await output)!;
+    context.diagnostic(`${address}: ${summary}`);
+    return Number(sent) - Number(received);
+  };
 }
 
 export async function createVolume(api: Api, fields: object = {}): Promise<string> {

@@ -1,6 +1,7 @@
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
+import type { AddressInfo, Socket } from "node:net";
 import { json } from "node:stream/consumers";
 import { monitoringNamespace } from "../../components/infrastructure/namespace";
 import { network } from "../../local/node/node";
@@ -8,7 +9,23 @@ import { eventually, kubectl, kubectlJson } from "./cloud";
 
 export const monitoring = { "genestack:monitoring": { enabled: true } };
 
-/** URLs of the pods of Prometheus or of Alertmanager, which this machine reaches as every node does. */
+const forwarded = new Map<string, string>();
+
+/** Their NetworkPolicy admits only their own node, which is not this machine if there are several. */
+async function forward(pod: string, port: number): Promise<string> {
+  if (forwarded.has(pod)) return forwarded.get(pod)!;
+  const args = ["port-forward", "-n", monitoringNamespace, pod, `:${port}`];
+  const child = spawn("kubectl", args, { stdio: ["ignore", "pipe", "ignore"] });
+  child.once("exit", () => forwarded.delete(pod));
+  process.once("exit", () => child.kill());
+  const [line] = await once(child.stdout, "data", { signal: AbortSignal.timeout(60_000) });
+  child.unref();
+  (child.stdout.resume() as Socket).unref();
+  forwarded.set(pod, `http://${/127\S+/.exec(line)![0]}`);
+  return forwarded.get(pod)!;
+}
+
+/** URLs of the pods of Prometheus or of Alertmanager. */
 export async function urlsOf(program: "prometheus" | "alertmanager"): Promise<string[]> {
   const { items } = await kubectlJson<{ items: any[] }>(
     "get",
@@ -18,7 +35,9 @@ export async function urlsOf(program: "prometheus" | "alertmanager"): Promise<st
     "-l",
     `app.kubernetes.io/name=${program}`,
   );
-  return items.map(({ status }) => `http://${status.podIP}:${program === "prometheus" ? 9090 : 9093}`);
+  return Promise.all(
+    items.map(({ metadata }) => forward(metadata.name, program === "prometheus" ? 9090 : 9093)),
+  );
 }
 
 export async function query(
@@ -30,7 +49,7 @@ export async function query(
 }
 
 export const untilSilent = () =>
-  eventually("no alert fires", 420, async () => (await query("ALERTS")).length === 0);
+  eventually("no alert fires", 420, async () => (await query('ALERTS{alertname!="Watchdog"}')).length === 0);
 
 export type Receiver = Awaited<ReturnType<typeof startReceiver>>;
 
@@ -63,12 +82,13 @@ export async function startReceiver() {
       (await (await fetch(`${url}/api/v2/receivers`)).text()).includes(name),
     );
   return {
-    /** Lets something fail, and waits for these alerts, each within two minutes. */
-    async expect(names: string[], fail: () => unknown): Promise<void> {
+    delivered,
+    /** Lets something fail, and waits for these alerts, each within so many seconds. */
+    async expect(names: string[], fail: () => unknown, seconds = 120): Promise<void> {
       const start = Date.now();
       await fail();
       const timed = names.map(async (name) => {
-        const left = 120 - (Date.now() - start) / 1000;
+        const left = seconds - (Date.now() - start) / 1000;
         const alert = await eventually(name, left, async () =>
           delivered.find((one) => one.name === name && one.at > start),
         );

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
+import { alertRules } from "../../components/monitoring/alerts";
 import { project } from "../../lib/paths";
 import { outputPattern, pages, textOf } from "../support/manual";
 
@@ -32,6 +33,16 @@ test("Every relative link points to a file and a heading that exist", () => {
       !existsSync(join(project, target)) || (anchor && !anchorsOf(target).includes(anchor)),
   );
   assert.deepEqual(broken, []);
+});
+
+test("Every alert links to its section of the troubleshooting page", () => {
+  const [{ rules }] = alertRules({ namespace: "monitoring", queue: { replicas: 1 } } as any).spec.groups;
+  const page = "docs/troubleshooting.md";
+  const sections = anchorsOf(page).slice(anchorsOf(page).indexOf("alerts") + 1);
+  assert.deepEqual(
+    rules.map(({ annotations }: any) => annotations.runbook_url).sort(),
+    sections.map((anchor) => `${page}#${anchor}`).sort(),
+  );
 });
 
 test("The README links to every page of the manual", () => {

@@ -28,6 +28,10 @@ global
   log stdout format raw daemon notice
   # Whoever is connected to a proxy that stops goes on with it until it renews its connection.
   hard-stop-after 90s
+  default-path config
+.if feature(LUA)
+  lua-load idle.lua
+.endif
 
 defaults
   mode tcp

@@ -6,3 +6,4 @@ metadata:
   labels: {{- include "proxy.labels" . | nindent 4 }}
 data:
   haproxy.cfg: | {{- include "proxy.configuration" . | nindent 4 }}
+  idle.lua: | {{- .Files.Get "idle.lua" | nindent 4 }}

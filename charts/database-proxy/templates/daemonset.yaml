@@ -16,7 +16,7 @@ spec:
     metadata:
       labels: {{- include "proxy.labels" . | nindent 8 }}
       annotations:
-        checksum/configuration: {{ include "proxy.configuration" . | sha256sum }}
+        checksum/configuration: {{ print (include "proxy.configuration" .) (.Files.Get "idle.lua") | sha256sum }}
     spec:
       {{- with .Values.priorityClassName }}
       priorityClassName: {{ . }}

@@ -33,7 +33,9 @@ function choose(parameter, choices) {
 
 /** @type {(section: HTMLElement) => Promise<void>} */
 async function showAlerts(section) {
-  const firing = (await ask("alerts")).alerts.filter(({ state }) => state === "firing");
+  const firing = (await ask("alerts")).alerts.filter(
+    ({ state, labels }) => state === "firing" && labels.severity !== "none",
+  );
   add(section, "h2", `Alerts: ${firing.length || "none"}`);
   for (const { labels, annotations } of firing)
     add(add(section, "p", `${annotations.summary ?? labels.alertname}. `), "code", annotations.remedy);

@@ -1,5 +1,5 @@
 import type { ServiceDefinition } from "../../service/definition";
-import { serviceSettings } from "../../service/settings";
+import { purgingSettings } from "../../service/settings";
 import { upstream } from "./upstream";
 
 export const endpoints = {
@@ -18,7 +18,7 @@ export const barbican = {
   byDefault: true,
   requires: ["keystone"],
   endpoints,
-  settings: serviceSettings.default({}),
+  settings: purgingSettings.default({}),
   upstream,
   backup: { keys: ["barbican-kek"], restorableAlone: true },
 } as const satisfies ServiceDefinition;

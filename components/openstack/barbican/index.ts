@@ -29,7 +29,10 @@ const manage = `${environment}/bin/barbican-db-manage`;
  */
 const kek = { secret: "barbican-kek", file: "kek.conf", text: "[simple_crypto_plugin]\nkek = {fernet}\n" };
 
-export function barbican({ publicUrl }: Pick<BarbicanArgs, "publicUrl">) {
+export function barbican({
+  publicUrl,
+  purgeAfterDays = 30,
+}: Pick<BarbicanArgs, "publicUrl" | "purgeAfterDays">) {
   return {
     name: "barbican",
     catalog: [{ type: endpoints.api.type, name: "barbican", workload: "api" }],
@@ -51,10 +54,9 @@ export function barbican({ publicUrl }: Pick<BarbicanArgs, "publicUrl">) {
     jobOptions: {},
     jobs: { kek: { ...keysPod("fill", kek.secret, kek.file, kek.text), accounts: false } },
     cronJobs: {
-      // Rows of what was deleted, or has expired, more than 30 days ago.
       "db-clean": {
         schedule: "20 2 * * *",
-        command: [manage, "clean", "--min-days", "30", "--soft-delete-expired-secrets"],
+        command: [manage, "clean", "--min-days", `${purgeAfterDays}`, "--soft-delete-expired-secrets"],
       },
     },
     config: config("barbican", {

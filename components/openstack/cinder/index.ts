@@ -19,6 +19,7 @@ import type { EnvValues } from "../../service/values";
 import { type Backend, backend, backendGroups, undeclaredBackends, type VolumeBackend } from "./backends";
 import { backup as backupTarget, type VolumeBackup } from "./backup";
 import { endpoints } from "./definition";
+import { metrics } from "./metrics";
 import { withKeyrings } from "./keyrings";
 import { backendsOf, type CinderSpec, volumeBackupOf } from "./settings";
 
@@ -150,7 +151,7 @@ const internalTenant = (keystoneUrl: string): Pick<ServiceDescription, "secrets"
 /** What the description depends on. */
 export type CinderSurroundings = Pick<
   CinderArgs,
-  "region" | "replicas" | "backends" | "backup" | "objectStorage"
+  "region" | "replicas" | "backends" | "backup" | "objectStorage" | "purgeAfterDays" | "config"
 > & {
   database: { host: string; port: number };
   keystone?: { internalUrl: string };
@@ -166,6 +167,8 @@ export function cinder({
   backends,
   backup = { type: "none" },
   objectStorage,
+  purgeAfterDays = 30,
+  config: given,
 }: CinderSurroundings) {
   const names = Object.keys(backends);
   const made = Object.fromEntries(names.map((name) => [name, backend(name, backends[name]!)]));
@@ -191,6 +194,7 @@ export function cinder({
       { type: endpoints.api.type, name: "cinder", workload: "api", path: "/v3/%(project_id)s" },
     ],
     databases: { cinder: "database" },
+    metrics: metrics(given?.["cinder.conf"]?.DEFAULT?.service_down_time),
     messaging: true,
     clients: ["nova", "service_user", keyManagerClient],
     workloads: {
@@ -221,8 +225,7 @@ export function cinder({
     },
     afterwards: { "online-migrations": { command: [manage, "db", "online_data_migrations"] } },
     cronJobs: {
-      // Rows of what was deleted more than 30 days ago.
-      "db-purge": { schedule: "50 1 * * *", command: [manage, "db", "purge", "30"] },
+      "db-purge": { schedule: "50 1 * * *", command: [manage, "db", "purge", `${purgeAfterDays}`] },
       // After the Job volume-types, which finds types of backends that are gone by their services.
       "service-clean": {
         schedule: "*/15 * * * *",

@@ -4,12 +4,12 @@ import { releaseOf } from "../../../releases/selection";
 import { cephStorageName, nameClash, poolFor, secretUuidOf } from "../../service/ceph-settings";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { Draft } from "../../service/definition";
-import { serviceSettings } from "../../service/settings";
+import { purgingSettings } from "../../service/settings";
 import { storageName } from "../../service/storage";
 import { backendGroups, undeclaredBackends, type VolumeBackend, volumeBackend } from "./backends";
 import { type VolumeBackup, volumeBackup } from "./backup";
 
-export const cinderSettings = serviceSettings
+export const cinderSettings = purgingSettings
   .extend({ backends: z.record(storageName, volumeBackend).optional(), backup: volumeBackup.optional() })
   .default({});
 

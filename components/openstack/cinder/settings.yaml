@@ -46,3 +46,7 @@ cinder.backup.size:
 cinder.backup.secret:
   description: Secret with accessKey and secretKey (s3), or keyring (rbd).
   example: volume-backups
+cinder.purgeAfterDays:
+  description: Age in days at which records of deleted volumes, snapshots and backups are purged.
+  default: "`30`"
+  example: 180

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
-import { serviceSettings } from "../../service/settings";
+import { purgingSettings } from "../../service/settings";
 import { prices } from "./prices";
 import { upstream } from "./upstream";
 
@@ -9,7 +9,7 @@ export const endpoints = {
   api: { type: "rating", port: 8889, nodePort: 30889, host: "rating", probe: { path: "/v1/info/config" } },
 };
 
-const settings = serviceSettings.extend({ prices: prices.optional() }).default({});
+const settings = purgingSettings.extend({ prices: prices.optional() }).default({});
 
 export type CloudkittySpec = CloudSpec<{ cloudkitty: z.output<typeof settings> }>;
 

@@ -30,7 +30,10 @@ export class Cloudkitty<const Given = object> extends OpenStackService {
 }
 
 /** What the description depends on. */
-export type CloudkittySurroundings = Pick<CloudkittyArgs, "region" | "workers" | "prices" | "config"> & {
+export type CloudkittySurroundings = Pick<
+  CloudkittyArgs,
+  "region" | "workers" | "prices" | "config" | "purgeAfterDays"
+> & {
   database: { host: string; port: number };
   internalTls?: object;
 };
@@ -78,7 +81,8 @@ function periodOf(given: CloudkittyArgs["config"]): number {
 }
 
 export function cloudkitty(args: CloudkittySurroundings) {
-  const { region, workers = 1, prices, config: given } = args;
+  // Ten years, because invoices are based on these records.
+  const { region, workers = 1, prices, config: given, purgeAfterDays = 3660 } = args;
   const gnocchi = { region_name: region };
   return {
     name: "cloudkitty",
@@ -120,6 +124,12 @@ export function cloudkitty(args: CloudkittySurroundings) {
           },
         }
       : {}),
+    cronJobs: {
+      "db-purge": {
+        schedule: "40 2 * * *",
+        command: pythonCommand("purge_rows.py", `${purgeAfterDays}`, "end", "rated_data_frames"),
+      },
+    },
     texts: {
       [pipelinesFile]: pipelines,
       [metrics]: renderYaml(metricsFile(periodOf(given))),

@@ -2,14 +2,14 @@ import { z } from "zod";
 import { images } from "../../../releases/images";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
-import { hostName, serviceSettings } from "../../service/settings";
+import { hostName, purgingSettings } from "../../service/settings";
 import { upstream } from "./upstream";
 
 export const endpoints = {
   api: { type: "dns", port: 9001, nodePort: 30901, host: "dns", probe: { path: "/v2/zones" } },
 };
 
-const settings = serviceSettings
+const settings = purgingSettings
   .extend({
     nameServers: z.tuple([hostName], hostName).optional(),
     pools: z

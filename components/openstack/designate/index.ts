@@ -47,6 +47,7 @@ export class Designate<const Given = object> extends OpenStackService {
 /** What the description depends on. */
 export type DesignateSurroundings = Pick<
   DesignateArgs,
+  | "purgeAfterDays"
   | "namespace"
   | "publicUrl"
   | "replicas"
@@ -163,6 +164,9 @@ export function designate(args: DesignateSurroundings) {
           poll_retry_interval: 5,
         },
         "service:producer": { workers: 1 },
+        ...(args.purgeAfterDays
+          ? { "producer_task:zone_purge": { time_threshold: args.purgeAfterDays * 86_400 } }
+          : {}),
         "service:mdns": { workers, listen: ["0.0.0.0:53"] },
       },
     }),

@@ -9,3 +9,7 @@ designate.pools.NAME.nameServers:
   description: The same for an additional pool of DNS servers.
   type: list of strings
   example: [ns.corp.example]
+designate.purgeAfterDays:
+  description: Age in days at which deleted zones are purged.
+  default: "`7`"
+  example: 180

@@ -1,5 +1,5 @@
 import type { ServiceDefinition } from "../../service/definition";
-import { serviceSettings } from "../../service/settings";
+import { purgingSettings } from "../../service/settings";
 import { upstream } from "./upstream";
 
 export const endpoints = {
@@ -11,6 +11,6 @@ export const freezer = {
   kind: "Freezer",
   requires: ["keystone"],
   endpoints,
-  settings: serviceSettings.default({}),
+  settings: purgingSettings.default({}),
   upstream,
 } as const satisfies ServiceDefinition;

@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { type Checked, type Config, config } from "../../../releases/catalogue/types";
+import { type Checked, config } from "../../../releases/catalogue/types";
 import { type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { environment, importable, pythonCommand } from "../../service/program";
@@ -12,7 +12,7 @@ export type FreezerArgs<Given = object> = OpenStackServiceArgs<Checked<"freezer"
 /** Freezer: when the agents in servers save what, and how it went. https://docs.openstack.org/freezer/latest/ */
 export class Freezer<const Given = object> extends OpenStackService {
   constructor(name: string, args: FreezerArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
-    super("Freezer", name, freezer, args, opts);
+    super("Freezer", name, freezer(args), args, opts);
   }
 
   static install({ args, opts }: InstallContext): Freezer {
@@ -20,7 +20,12 @@ export class Freezer<const Given = object> extends OpenStackService {
   }
 }
 
-export const freezer = {
+/** Those with foreign keys come first. */
+const tables = ["jobs", "action_reports", "actions", "backups", "sessions", "clients"];
+
+export const freezer = ({
+  purgeAfterDays = 30,
+}: Pick<FreezerArgs, "purgeAfterDays">): ServiceDescription => ({
   name: "freezer",
   catalog: [{ type: endpoints.api.type, name: "freezer", workload: "api" }],
   needsAdmin: false,
@@ -34,10 +39,16 @@ export const freezer = {
   },
   migrations: { "db-sync": pythonCommand("freezer_database.py") },
   jobOptions: {},
+  cronJobs: {
+    "db-purge": {
+      schedule: "0 2 * * *",
+      command: pythonCommand("purge_rows.py", `${purgeAfterDays}`, "deleted_at", ...tables),
+    },
+  },
   config: config("freezer", {
     "freezer-api.conf": {
       storage: { backend: "sqlalchemy", driver: "sqlalchemy" },
       paste_deploy: { config_file: `${environment}/etc/freezer/freezer-paste.ini` },
     },
   }),
-} satisfies ServiceDescription<Config<"freezer">>;
+});

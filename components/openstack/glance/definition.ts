@@ -3,7 +3,7 @@ import { nameClash } from "../../service/ceph-settings";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
 import { storeNeeds } from "../../service/needs";
-import { serviceSettings, sharedStorage, webServers } from "../../service/settings";
+import { purgingSettings, sharedStorage, webServers } from "../../service/settings";
 import { storageName } from "../../service/storage";
 import { imageStore, storeGroups, storesOf } from "./stores";
 import { upstream } from "./upstream";
@@ -12,7 +12,7 @@ export const endpoints = {
   api: { type: "image", port: 9292, nodePort: 30292, host: "image", probe: { path: "/v2/images" } },
 };
 
-const settings = serviceSettings
+const settings = purgingSettings
   .extend({
     storage: sharedStorage.optional(),
     stores: z.record(storageName, imageStore).optional(),

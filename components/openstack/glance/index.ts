@@ -105,8 +105,10 @@ export function glance({
   webServers,
   directSnapshots,
   internalTls,
+  purgeAfterDays = 30,
 }: Pick<
   GlanceArgs,
+  | "purgeAfterDays"
   | "storage"
   | "stores"
   | "region"
@@ -177,10 +179,10 @@ export function glance({
     jobOptions: {},
     afterwards: { "db-contract": { command: [manage, "db_contract"] } },
     cronJobs: {
-      // Rows of what was deleted more than 30 days ago; not those of images, whose ids must not be given again.
+      // Keeps the rows of the images themselves, whose IDs must not be reused (OSSN-0075).
       "db-purge": {
         schedule: "50 2 * * *",
-        command: [manage, "db", "purge", "--age_in_days", "30", "--max_rows", "10000"],
+        command: [manage, "db", "purge", "--age_in_days", `${purgeAfterDays}`, "--max_rows", "10000"],
       },
     },
     egress,

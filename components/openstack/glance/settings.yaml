@@ -20,3 +20,7 @@ glance.stores.NAME.cidrs:
 glance.stores.NAME.container:
   description: Swift container.
   example: images
+glance.purgeAfterDays:
+  description: Age in days at which the properties, tags and locations of deleted images are purged.
+  default: "`30`"
+  example: 180

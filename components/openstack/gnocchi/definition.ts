@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
 import { storeNeeds } from "../../service/needs";
-import { serviceSettings, sharedStorage } from "../../service/settings";
+import { purgingSettings, sharedStorage } from "../../service/settings";
 import { measureStore } from "./stores";
 import { upstream } from "./upstream";
 
@@ -16,7 +16,7 @@ export const endpoints = {
   },
 };
 
-const settings = serviceSettings
+const settings = purgingSettings
   .extend({
     storage: sharedStorage.optional(),
     store: measureStore.optional(),

@@ -4,7 +4,7 @@ import { sharedVolume } from "../../service/cloud-spec";
 import { type Claim, type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { connectedTo } from "../../service/pod-values";
-import { environment } from "../../service/program";
+import { environment, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { locksInDatabase } from "../../service/shared-config";
 import { endpoints, type GnocchiSpec } from "./definition";
@@ -39,7 +39,7 @@ export class Gnocchi<const Given = object> extends OpenStackService {
 }
 
 /** What the description depends on. */
-export type GnocchiSurroundings = Pick<GnocchiArgs, "storage" | "store" | "workers"> & {
+export type GnocchiSurroundings = Pick<GnocchiArgs, "storage" | "store" | "workers" | "purgeAfterDays"> & {
   database: { host: string; port: number };
   internalTls?: object;
 };
@@ -47,7 +47,7 @@ export type GnocchiSurroundings = Pick<GnocchiArgs, "storage" | "store" | "worke
 const upgrade = `${environment}/bin/gnocchi-upgrade`;
 
 export function gnocchi(args: GnocchiSurroundings) {
-  const { storage, store = { type: "file" }, workers = 1, database } = args;
+  const { storage, store = { type: "file" }, workers = 1, database, purgeAfterDays = 400 } = args;
   const { options, access } = storeOf(store, storage);
   const { claims, egress, texts, volumes } = access;
   const storing = {
@@ -84,6 +84,9 @@ export function gnocchi(args: GnocchiSurroundings) {
         command: [upgrade, "--skip-index", "--skip-archive-policies-creation"],
         ...storing,
       },
+    },
+    cronJobs: {
+      "db-purge": { schedule: "30 2 * * *", command: pythonCommand("gnocchi_purge.py", `${purgeAfterDays}`) },
     },
     config: config("gnocchi", {
       "gnocchi.conf": {

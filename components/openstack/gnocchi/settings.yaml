@@ -16,3 +16,7 @@ gnocchi.store.bucket:
 gnocchi.store.secret:
   description: Secret with accessKey and secretKey (s3), or keyring (ceph).
   example: measures
+gnocchi.purgeAfterDays:
+  description: Age in days at which ended resources and their measures are purged.
+  default: "`400`"
+  example: 730

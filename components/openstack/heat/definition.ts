@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
-import { serviceSettings, webServers } from "../../service/settings";
+import { purgingSettings, webServers } from "../../service/settings";
 import { upstream } from "./upstream";
 
 export const endpoints = {
@@ -15,7 +15,7 @@ export const endpoints = {
   cfn: { type: "cloudformation", port: 8000, nodePort: 30000, host: "cloudformation" },
 };
 
-const settings = serviceSettings.extend({ webServers }).default({});
+const settings = purgingSettings.extend({ webServers }).default({});
 
 export type HeatSpec = CloudSpec<{ heat: z.output<typeof settings> }>;
 

@@ -88,7 +88,11 @@ export function heat({
   keystone,
   workers = 1,
   webServers,
-}: Pick<HeatArgs, "release" | "region" | "publicUrl" | "exposed" | "workers" | "webServers"> & {
+  purgeAfterDays = 30,
+}: Pick<
+  HeatArgs,
+  "purgeAfterDays" | "release" | "region" | "publicUrl" | "exposed" | "workers" | "webServers"
+> & {
   keystone?: { internalUrl: string };
 }) {
   const { api, cfn, clients } = release < "2025.1" ? before2025 : since2025;
@@ -103,6 +107,7 @@ export function heat({
     ],
     needsAdmin: false,
     databases: { heat: "database" },
+    hasSecretContext: true,
     messaging: true,
     clients,
     trustee: "trustee",
@@ -137,8 +142,10 @@ export function heat({
     jobOptions: {},
     jobs: { encryption: { ...keysPod("fill", encryption.secret, encryption.key, "{hex}"), accounts: false } },
     cronJobs: {
-      // Stacks that were deleted more than 30 days ago.
-      "purge-deleted": { schedule: "20 1 * * *", command: [manage, "purge_deleted", "-g", "days", "30"] },
+      "purge-deleted": {
+        schedule: "20 1 * * *",
+        command: [manage, "purge_deleted", "-g", "days", `${purgeAfterDays}`],
+      },
       // Engines are known by a number that each gets when it starts.
       "service-clean": { schedule: "15 * * * *", command: [manage, "service", "clean"] },
     },

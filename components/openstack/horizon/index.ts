@@ -14,7 +14,8 @@ import { hasVolumeBackups } from "../cinder/settings";
 import type { KeystoneSpec } from "../keystone/settings";
 import { networkOf, type NeutronSpec } from "../neutron/settings";
 import type { Network } from "../ovn/network";
-import { endpoints } from "./definition";
+import { endpoints, type HorizonSpec } from "./definition";
+import { defaultUploadSize, refuseLargerUploads, uploadFolder, uploadVolume } from "./uploads";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface HorizonArgs<Given = {}> extends OpenStackServiceArgs<Checked<"horizon", Given>> {
@@ -25,6 +26,8 @@ export interface HorizonArgs<Given = {}> extends OpenStackServiceArgs<Checked<"h
   identityProviders?: string[];
   /** Internal URL of RADOS Gateway, without path. Default: there is none. */
   objectStorage?: string;
+  /** Largest image or object that a browser may upload. Default: 16Gi. */
+  maxUploadSize?: string;
   /** Whether cinder-backup runs. Default: false. */
   volumeBackups?: boolean;
   /** Whether instances have a noVNC console. Default: true. */
@@ -39,13 +42,19 @@ export class Horizon<const Given = {}> extends OpenStackService {
     super("Horizon", name, horizon(args), args, opts);
   }
 
-  static install({ args, opts, catalog, ...spec }: InstallContext<KeystoneSpec & NeutronSpec>): Horizon {
+  static install({
+    args,
+    opts,
+    catalog,
+    ...spec
+  }: InstallContext<HorizonSpec & KeystoneSpec & NeutronSpec>): Horizon {
     const { services, keystone, nova } = spec.settings;
     return new Horizon(
       "horizon",
       {
         ...args("horizon"),
         services: catalog,
+        maxUploadSize: spec.settings.horizon.maxUploadSize,
         identityProviders: Object.keys(keystone.identityProviders ?? {}),
         objectStorage: objectStorageOrigin(spec.settings),
         volumeBackups: hasVolumeBackups(spec),
@@ -118,9 +127,17 @@ export function horizon({
   objectStorage,
   internalTls,
   release,
+  maxUploadSize = defaultUploadSize,
 }: Pick<
   HorizonArgs,
-  "namespace" | "publicUrl" | "identityProviders" | "volumeBackups" | "consoles" | "network" | "objectStorage"
+  | "namespace"
+  | "publicUrl"
+  | "identityProviders"
+  | "volumeBackups"
+  | "consoles"
+  | "network"
+  | "objectStorage"
+  | "maxUploadSize"
 > & {
   internalTls?: object;
   release?: string;
@@ -141,6 +158,7 @@ export function horizon({
       "--offload-threads=1",
       // An image that a browser uploads goes through here: with Glance itself only browsers that CORS lets in may speak.
       "--route=^/api/glance/images/$ harakiri:3600",
+      refuseLargerUploads(maxUploadSize),
     ],
   );
   return {
@@ -162,7 +180,10 @@ export function horizon({
           { name: "OS_SETTINGS__SECRET_KEY", secret: "horizon-secret-key", key: "password" },
           ...(plugins.length > 0 ? [{ name: "LOCAL_PLUGINS", value: plugins.join(" ") }] : []),
         ],
-        volumes: { programs: { path: "/programs", files: ["local.py", "horizon_login.py"] } },
+        volumes: {
+          programs: { path: "/programs", files: ["local.py", "horizon_login.py"] },
+          uploads: uploadVolume(maxUploadSize),
+        },
       },
     },
     secrets: { "secret-key": "password" },
@@ -208,6 +229,7 @@ export function horizon({
           OPENSTACK_CINDER_FEATURES: { enable_backup: volumeBackups },
           ...(network ? { OPENSTACK_NEUTRON_NETWORK: networkChoices(network) } : {}),
           STATIC_ROOT: files,
+          FILE_UPLOAD_TEMP_DIR: uploadFolder,
           // Django's own loggers would write to nobody but administrators, by mail.
           LOGGING: {
             version: 1,

@@ -68,6 +68,7 @@ export function magnum({
     name: "magnum",
     catalog: [{ type: endpoints.api.type, name: "magnum", workload: "api", path: "/v1" }],
     databases: { magnum: "database" },
+    hasSecretContext: true,
     messaging: true,
     clients: ["keystone_auth"],
     workloads: {

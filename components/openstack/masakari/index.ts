@@ -38,7 +38,8 @@ export function masakari({
   keystone,
   monitor,
   release = "",
-}: Pick<MasakariArgs, "region" | "monitor"> & {
+  purgeAfterDays = 30,
+}: Pick<MasakariArgs, "region" | "monitor" | "purgeAfterDays"> & {
   keystone: Pick<IdentityService, "internalUrl">;
   release?: string;
 }) {
@@ -80,6 +81,12 @@ export function masakari({
     checksUpgrades: true,
     migrations: { "db-sync": [`${environment}/bin/masakari-manage`, "db", "sync"] },
     jobOptions: {},
+    cronJobs: {
+      "db-purge": {
+        schedule: "10 2 * * *",
+        command: [`${environment}/bin/masakari-manage`, "db", "purge", `--age_in_days=${purgeAfterDays}`],
+      },
+    },
     calls: ["nova"],
     config: config("masakari", {
       [file]: {

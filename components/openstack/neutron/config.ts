@@ -2,6 +2,7 @@ import { config } from "../../../releases/catalogue/types";
 import { authorityFile } from "../../service/internal-tls";
 import { environment } from "../../service/program";
 import { originOf } from "../../service/service-url";
+import { logOptions } from "../../service/shared-config";
 import type { Network } from "../ovn/network";
 import { ovnLogin } from "../ovn/ovn-client";
 import { openvswitchFolder } from "../ovn/access";
@@ -68,7 +69,7 @@ export function neutronConfig(args: NeutronSurroundings) {
     },
     "neutron_ovn_metadata_agent.ini": {
       DEFAULT: {
-        use_stderr: true,
+        ...logOptions({}, args),
         nova_metadata_host: `nova-metadata.${namespace}.svc`,
         nova_metadata_port: 8775,
         ...(args.internalTls

@@ -12,6 +12,7 @@ import { Ovn } from "../ovn";
 import type { Network } from "../ovn/network";
 import { neutronConfig } from "./config";
 import { endpoints } from "./definition";
+import { metrics } from "./metrics";
 import { networkOf, type NeutronSpec } from "./settings";
 import { metadataAgent, neutronWorkloads, ovnRepair, ovnSync } from "./workloads";
 
@@ -75,7 +76,7 @@ const metadata = { name: "neutron-metadata", key: "password" };
 
 /** What the description depends on. */
 export type NeutronSurroundings = Network &
-  Pick<NeutronArgs, "namespace" | "release" | "region" | "workers" | "named"> & {
+  Pick<NeutronArgs, "namespace" | "release" | "region" | "logFormat" | "workers" | "named"> & {
     ovn: Pick<Ovn, "northbound" | "southbound" | "nodeCertificates">;
     database: { host: string; port: number };
     internalTls?: object;
@@ -88,6 +89,7 @@ export function neutron(args: NeutronSurroundings) {
     name: "neutron",
     catalog: [{ type: endpoints.api.type, name: "neutron", workload: "api" }],
     databases: { neutron: "database" },
+    metrics,
     messaging: true,
     clients: ["nova", "placement", ...(args.named ? ["designate"] : [])],
     workloads: { ...neutronWorkloads(args), "metadata-agent": metadataAgent(args, metadata) },

@@ -22,6 +22,7 @@ import { bareMetal } from "./bare-metal";
 import { diskAccess } from "./ceph";
 import { type Compute, type ComputeGroup, computeOptions, computeWorkloads, groupFiles } from "./compute";
 import { endpoints } from "./definition";
+import { metrics } from "./metrics";
 import { consolePorts } from "./libvirt";
 import { certificates, certificatesJob, serversMove } from "./migration";
 import { nodeCertificates } from "./node-certificates";
@@ -116,19 +117,24 @@ const pools = greenPool("database", "api_database");
 /** How users see the screens of their servers; Debian's noVNC and the original both have this page. */
 const novnc = { port: endpoints.novncproxy.port, page: "vnc_lite.html" };
 
-const archive: Pod & { schedule: string } = {
+const archive = (days = 90): Pod & { schedule: string } => ({
   schedule: "17 3 * * *",
   // Status 1 says that there was something to do, 0 that there was nothing.
   command: [
-    ...["/bin/sh", "-c", `"$@" --before "$(date --utc --date='90 days ago' +%F)" || [ $? -eq 1 ]`, "archive"],
+    ...[
+      "/bin/sh",
+      "-c",
+      `"$@" --before "$(date --utc --date='${days} days ago' +%F)" || [ $? -eq 1 ]`,
+      "archive",
+    ],
     ...manage("db", "archive_deleted_rows", "--all-cells", "--until-complete", "--purge"),
   ],
-};
+});
 
 /** What the description depends on. */
 export type NovaSurroundings = Pick<
   NovaArgs,
-  "namespace" | "region" | "exposed" | "config" | "workers" | "replicas" | "patches"
+  "namespace" | "region" | "exposed" | "config" | "workers" | "replicas" | "patches" | "purgeAfterDays"
 > &
   Pick<
     NovaArgs,
@@ -186,6 +192,7 @@ export function nova(args: NovaSurroundings) {
     catalog: [{ type: endpoints.api.type, name: "nova", workload: "api", path: "/v2.1" }],
     // That of cell0 is said by its mapping alone: scripts/cells.py.
     databases: { nova_api: "api_database", nova: "database", nova_cell0: null },
+    metrics: metrics(args.config?.["nova.conf"]?.DEFAULT?.service_down_time),
     messaging: true,
     caching: true,
     clients: ["service_user", "placement", "neutron", "cinder", keyManagerClient],
@@ -256,7 +263,7 @@ export function nova(args: NovaSurroundings) {
       }),
     },
     cronJobs: {
-      archive,
+      archive: archive(args.purgeAfterDays),
       // Pods of StatefulSets keep their names, and APIs share one: there are such services where there are fewer pods now.
       "service-clean": {
         schedule: "7-59/15 * * * *",

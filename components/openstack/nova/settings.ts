@@ -5,7 +5,7 @@ import { images, pinned } from "../../../releases/images";
 import { releaseOf } from "../../../releases/selection";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { Draft } from "../../service/definition";
-import { configuration, nodeNetwork, serviceSettings } from "../../service/settings";
+import { configuration, nodeNetwork, purgingSettings } from "../../service/settings";
 import { backendsOf, type CinderSpec } from "../cinder/settings";
 import { compute, usualNodes } from "./compute";
 
@@ -16,7 +16,7 @@ const computeGroup = z.strictObject({
   config: configuration.optional(),
 });
 
-export const novaSettings = serviceSettings
+export const novaSettings = purgingSettings
   .extend({
     compute: compute.optional(),
     computeGroups: z

@@ -32,3 +32,7 @@ nova.migrationNetwork:
   description: CIDR in which each compute node has its address for live migration.
   default: The nodes' Kubernetes addresses
   example: 10.2.0.0/24
+nova.purgeAfterDays:
+  description: Age in days at which records of deleted instances are purged.
+  default: "`90`"
+  example: 180

@@ -13,6 +13,7 @@ import { ovnClient, ovnLogin, withOvnAddresses } from "../ovn/ovn-client";
 import { amphoraProvider } from "./amphora";
 import type { Amphora } from "./amphora-settings";
 import { endpoints } from "./definition";
+import { metrics } from "./metrics";
 import { amphoraImageOf, type OctaviaSpec } from "./settings";
 
 /** `Given` is inferred: the configuration as it is written. */
@@ -46,7 +47,15 @@ export class Octavia<const Given = object> extends OpenStackService {
 /** What the description depends on. */
 export type OctaviaSurroundings = Pick<
   OctaviaArgs,
-  "namespace" | "region" | "publicUrl" | "replicas" | "workers" | "retain" | "storageClass" | "amphora"
+  | "namespace"
+  | "region"
+  | "publicUrl"
+  | "replicas"
+  | "workers"
+  | "retain"
+  | "storageClass"
+  | "amphora"
+  | "purgeAfterDays"
 > & {
   ovn: Pick<Ovn, "northbound" | "southbound">;
   database: { host: string; port: number };
@@ -58,6 +67,7 @@ const provider = "ovn";
 export function octavia(args: OctaviaSurroundings) {
   const { env, volumes } = ovnClient(args.ovn);
   const amphora = args.amphora && amphoraProvider(args.amphora, args);
+  const expiry = args.purgeAfterDays && args.purgeAfterDays * 86_400;
   // It waits for Neutron's answers.
   const api = wsgi("octavia.api.app:setup_app", {
     port: endpoints.api.port,
@@ -68,6 +78,7 @@ export function octavia(args: OctaviaSurroundings) {
     name: "octavia",
     catalog: [{ type: endpoints.api.type, name: "octavia", workload: "api" }],
     databases: { octavia: "database", ...amphora?.databases },
+    metrics,
     messaging: amphora !== undefined,
     clients: ["service_auth", "neutron"],
     workloads: {
@@ -119,6 +130,9 @@ export function octavia(args: OctaviaSurroundings) {
           enabled_provider_drivers: { [provider]: "OVN", ...(amphora ? { amphora: "HAProxy" } : {}) },
           default_provider_driver: provider,
         },
+        ...(expiry
+          ? { house_keeping: { amphora_expiry_age: expiry, load_balancer_expiry_age: expiry } }
+          : {}),
         driver_agent: { enabled_provider_agents: [provider] },
         neutron: {
           region_name: args.region,

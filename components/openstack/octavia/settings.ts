@@ -2,12 +2,12 @@ import type { z } from "zod";
 import { UserError } from "../../../lib/error";
 import { amphoraImage, pinned } from "../../../releases/images";
 import type { CloudSpec } from "../../service/cloud-spec";
-import { serviceSettings } from "../../service/settings";
+import { purgingSettings } from "../../service/settings";
 import type { NeutronSpec } from "../neutron/settings";
 import { runsLibvirt } from "../nova/settings";
 import { amphoraSettings } from "./amphora-settings";
 
-export const octaviaSettings = serviceSettings.extend({ amphora: amphoraSettings.optional() }).default({});
+export const octaviaSettings = purgingSettings.extend({ amphora: amphoraSettings.optional() }).default({});
 
 export type OctaviaSpec = NeutronSpec & CloudSpec<{ octavia: z.output<typeof octaviaSettings> }>;
 

@@ -18,3 +18,7 @@ octavia.amphora.flavor.ram:
 octavia.amphora.flavor.disk:
   description: Its disk, in GiB.
   example: 5
+octavia.purgeAfterDays:
+  description: Age in days at which deleted load balancers and amphorae are purged.
+  default: "`7`"
+  example: 180

@@ -59,6 +59,7 @@ spec:
             - --static-map=/static=/var/lib/horizon/static
             - --offload-threads=1
             - --route=^/api/glance/images/$ harakiri:3600
+            - --route-if=ishigher:${CONTENT_LENGTH};17179869184 return:413
           env:
             - name: DJANGO_SETTINGS_MODULE
               value: openstack_dashboard.settings
@@ -132,6 +133,8 @@ spec:
               readOnly: true
             - mountPath: /var/lib/horizon
               name: state
+            - mountPath: /var/lib/uploads
+              name: uploads
         - command:
             - haproxy
             - -db
@@ -222,6 +225,8 @@ spec:
               readOnly: true
             - mountPath: /var/lib/horizon
               name: state
+            - mountPath: /var/lib/uploads
+              name: uploads
       securityContext:
         fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
@@ -271,7 +276,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-local-settings-py-9a5d1436b2fc
+                  name: horizon-local-settings-py-6740796a5ee2
               - configMap:
                   name: horizon-heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -281,6 +286,9 @@ spec:
                   name: horizon-dashboard-programs-73e463323309
         - emptyDir: {}
           name: state
+        - emptyDir:
+            sizeLimit: 65536Mi
+          name: uploads
 ---
 # kubernetes:autoscaling/v2:HorizontalPodAutoscaler horizon-chart/HorizontalPodAutoscaler/openstack/horizon-dashboard
 apiVersion: autoscaling/v2
@@ -606,7 +614,7 @@ metadata:
   name: horizon-heat-policy-yaml-39d75b590d1b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-9a5d1436b2fc
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-6740796a5ee2
 apiVersion: v1
 data:
   local_settings.py: |
@@ -663,6 +671,7 @@ data:
         ],
     }
     STATIC_ROOT = "/var/lib/horizon/static"
+    FILE_UPLOAD_TEMP_DIR = "/var/lib/uploads"
     LOGGING = {
         "version": 1,
         "disable_existing_loggers": False,
@@ -693,7 +702,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-local-settings-py-9a5d1436b2fc
+  name: horizon-local-settings-py-6740796a5ee2
   namespace: openstack
 ---
 # kubernetes:core/v1:Service horizon-chart/Service/openstack/horizon-dashboard

@@ -228,7 +228,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-controller-programs-9836eec26672
+                  name: ovn-controller-programs-c8bc16b0b8b2
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -1338,7 +1338,7 @@ metadata:
   name: ovn-addresses-sh-bda12776290f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-9836eec26672
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-c8bc16b0b8b2
 apiVersion: v1
 data:
   node-address.sh: |
@@ -1461,7 +1461,9 @@ data:
       forget ovn-bridge-mappings
       forget ovn-chassis-mac-mappings
     fi
-    if [ "$role" = gateway ]; then identify ovn-cms-options enable-chassis-as-gw; else forget ovn-cms-options; fi
+    # The mark of `genestack node drain` lasts through restarts and reboots.
+    drained=$(vsctl --if-exists get Open_vSwitch . external-ids:genestack-drained)
+    if [ "$role" = gateway ] && [ -z "$drained" ]; then identify ovn-cms-options enable-chassis-as-gw; else forget ovn-cms-options; fi
   own-openvswitch.sh: |
     #!/bin/sh
     # Waits until the node's Open vSwitch is this cloud's own, and fails if it is not:
@@ -1501,7 +1503,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-controller-programs-9836eec26672
+  name: ovn-controller-programs-c8bc16b0b8b2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-a5baa3aba12f

@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/configuration: 5e64f588ad23faf66ba9159adb45dff45ba01fa4996bbb3629a1a4fc738d83e7
+        checksum/configuration: 1999bb71adf05edc7fa2b94aa11b30fafc9e66d0ab00b6c89e34ae61196868ec
       labels:
         app.kubernetes.io/component: proxy
         app.kubernetes.io/instance: database-proxy
@@ -107,6 +107,10 @@ data:
       log stdout format raw daemon notice
       # Whoever is connected to a proxy that stops goes on with it until it renews its connection.
       hard-stop-after 90s
+      default-path config
+    .if feature(LUA)
+      lua-load idle.lua
+    .endif
 
     defaults
       mode tcp
@@ -155,6 +159,47 @@ data:
       server database-0 "${DATABASE_0_SERVICE_HOST}:3306" check port 5566 inter 1s
       server database-1 "${DATABASE_1_SERVICE_HOST}:3306" check port 5566 inter 1s
       server database-2 "${DATABASE_2_SERVICE_HOST}:3306" check port 5566 inter 1s
+  idle.lua: |
+    -- Pauses the health checks while the node has no client, as on most compute nodes. Each check of a Galera node costs a request to the
+    -- Kubernetes API and a login to MariaDB.
+
+    local seconds_after_start = 5
+    local seconds_after_client = 300
+
+    local function traffic()
+      local sessions, bytes = 0, 0
+      for _, frontend in pairs(core.frontends) do
+        local stats = frontend:get_stats()
+        sessions, bytes = sessions + stats.scur, bytes + stats.bin
+      end
+      return sessions, bytes
+    end
+
+    local function set_checks(server, is_enabled)
+      if is_enabled then
+        server:check_enable()
+      else
+        server:check_disable()
+      end
+    end
+
+    core.register_task(function()
+      local seconds_left, last_sessions, last_bytes = seconds_after_start, 0, 0
+      local database = core.backends.database
+      while true do
+        core.sleep(1)
+        local sessions, bytes = traffic()
+        -- The kubelet's probes send nothing and close at once. A client also sends nothing until MariaDB has greeted it.
+        local has_client = bytes > last_bytes or (sessions > 0 and last_sessions > 0)
+        last_sessions, last_bytes = sessions, bytes
+        seconds_left = has_client and seconds_after_client or seconds_left - 1
+        for _, server in pairs(core.backends.servers.servers) do
+          set_checks(server, seconds_left > 0)
+        end
+        -- A failed connection marks the primary down, and only a check brings it back.
+        set_checks(database.servers.primary, seconds_left > 0 or database:get_srv_act() == 0)
+      end
+    end)
 kind: ConfigMap
 metadata:
   labels:

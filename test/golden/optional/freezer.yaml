@@ -280,6 +280,207 @@ spec:
     kind: Deployment
     name: freezer-api
 ---
+# kubernetes:batch/v1:CronJob freezer-chart/CronJob/openstack/freezer-db-purge
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  labels:
+    app.kubernetes.io/component: db-purge
+    app.kubernetes.io/instance: freezer
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: freezer
+    app.kubernetes.io/part-of: genestack
+  name: freezer-db-purge
+  namespace: openstack
+spec:
+  concurrencyPolicy: Forbid
+  failedJobsHistoryLimit: 3
+  jobTemplate:
+    spec:
+      backoffLimit: 3
+      podFailurePolicy:
+        rules:
+          - action: Ignore
+            onPodConditions:
+              - status: "True"
+                type: DisruptionTarget
+      template:
+        metadata:
+          labels:
+            app.kubernetes.io/component: db-purge
+            app.kubernetes.io/instance: freezer
+            app.kubernetes.io/managed-by: pulumi
+            app.kubernetes.io/name: freezer
+            app.kubernetes.io/part-of: genestack
+        spec:
+          automountServiceAccountToken: false
+          containers:
+            - command:
+                - /var/lib/openstack/bin/python
+                - /programs/purge_rows.py
+                - "30"
+                - deleted_at
+                - jobs
+                - action_reports
+                - actions
+                - backups
+                - sessions
+                - clients
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: freezer-database
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://freezer:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/freezer?charset=utf8mb4
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: freezer-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: freezer-keystone
+              image: ghcr.io/rackerlabs/genestack-images/freezer:2025.1-latest
+              imagePullPolicy: IfNotPresent
+              name: db-purge
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/freezer
+                  name: config
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/freezer
+                  name: state
+          enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database-proxy.openstack.svc:3306
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: freezer-database
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://freezer:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/freezer?charset=utf8mb4
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: freezer-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: freezer-keystone
+              image: ghcr.io/rackerlabs/genestack-images/freezer:2025.1-latest
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/freezer
+                  name: config
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/freezer
+                  name: state
+          restartPolicy: Never
+          securityContext:
+            fsGroup: 42424
+            fsGroupChangePolicy: OnRootMismatch
+            runAsGroup: 42424
+            runAsNonRoot: true
+            runAsUser: 42424
+            seccompProfile:
+              type: RuntimeDefault
+          serviceAccountName: freezer
+          tolerations:
+            - effect: NoExecute
+              key: node.kubernetes.io/not-ready
+              operator: Exists
+              tolerationSeconds: 60
+            - effect: NoExecute
+              key: node.kubernetes.io/unreachable
+              operator: Exists
+              tolerationSeconds: 60
+          volumes:
+            - emptyDir: {}
+              name: tmp
+            - name: config
+              projected:
+                sources:
+                  - configMap:
+                      name: freezer-api-conf-722613035d14
+            - name: programs
+              projected:
+                sources:
+                  - configMap:
+                      name: freezer-purge-rows-py-b0bf2b263428
+            - emptyDir: {}
+              name: state
+  schedule: 0 2 * * *
+  startingDeadlineSeconds: 3600
+  successfulJobsHistoryLimit: 1
+  timeZone: Etc/UTC
+---
 # kubernetes:batch/v1:Job freezer-chart/Job/openstack/freezer-db-sync-30070823187a
 apiVersion: batch/v1
 kind: Job
@@ -938,6 +1139,60 @@ metadata:
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
   name: freezer-job-config
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-purge-rows-py-b0bf2b263428
+apiVersion: v1
+data:
+  purge_rows.py: |
+    """Deletes old rows of a service that has no purge command.
+
+    Usage: purge_rows.py DAYS COLUMN TABLE...    COLUMN holds a time in UTC; OS_DATABASE__CONNECTION is set
+    """
+
+    import os
+    import sys
+
+    import sqlalchemy
+
+    # Galera replicates a transaction as a whole, and other writes wait for it.
+    BATCH = 1000
+
+
+    def purge(engine: sqlalchemy.engine.Engine, name: str, column: str, days: int) -> int:
+        table = sqlalchemy.table(name, sqlalchemy.column("id"), sqlalchemy.column(column))
+        before = sqlalchemy.func.subdate(sqlalchemy.func.utc_timestamp(), days)
+        old = sqlalchemy.select(table.c.id).where(table.c[column] < before).order_by(table.c.id).limit(BATCH)
+        batch, count = old, 0
+        while True:
+            with engine.begin() as connection:
+                # A DELETE by the column, which has no index, would lock every row.
+                ids = connection.execute(batch).scalars().all()
+                if not ids:
+                    return count
+                # IGNORE keeps the rows that a foreign key still refers to.
+                count += connection.execute(table.delete().prefix_with("IGNORE").where(table.c.id.in_(ids))).rowcount
+            batch = old.where(table.c.id > ids[-1])
+
+
+    def main(days: str, column: str, *tables: str) -> None:
+        engine = sqlalchemy.create_engine(os.environ["OS_DATABASE__CONNECTION"])
+        for table in tables:
+            print(f"deleted {purge(engine, table, column, int(days))} rows of {table}", flush=True)
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: freezer
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: freezer
+    app.kubernetes.io/part-of: genestack
+  name: freezer-purge-rows-py-b0bf2b263428
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-register-programs-91539668400c

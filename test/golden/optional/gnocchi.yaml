@@ -506,6 +506,200 @@ spec:
     kind: Deployment
     name: gnocchi-metricd
 ---
+# kubernetes:batch/v1:CronJob gnocchi-chart/CronJob/openstack/gnocchi-db-purge
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  labels:
+    app.kubernetes.io/component: db-purge
+    app.kubernetes.io/instance: gnocchi
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: gnocchi
+    app.kubernetes.io/part-of: genestack
+  name: gnocchi-db-purge
+  namespace: openstack
+spec:
+  concurrencyPolicy: Forbid
+  failedJobsHistoryLimit: 3
+  jobTemplate:
+    spec:
+      backoffLimit: 3
+      podFailurePolicy:
+        rules:
+          - action: Ignore
+            onPodConditions:
+              - status: "True"
+                type: DisruptionTarget
+      template:
+        metadata:
+          labels:
+            app.kubernetes.io/component: db-purge
+            app.kubernetes.io/instance: gnocchi
+            app.kubernetes.io/managed-by: pulumi
+            app.kubernetes.io/name: gnocchi
+            app.kubernetes.io/part-of: genestack
+        spec:
+          automountServiceAccountToken: false
+          containers:
+            - command:
+                - /var/lib/openstack/bin/python
+                - /programs/gnocchi_purge.py
+                - "400"
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: gnocchi-database
+                - name: OS_INDEXER__URL
+                  value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: gnocchi-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: gnocchi-keystone
+              image: ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest
+              imagePullPolicy: IfNotPresent
+              name: db-purge
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/gnocchi
+                  name: config
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/gnocchi
+                  name: state
+          enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database-proxy.openstack.svc:3306
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: gnocchi-database
+                - name: OS_INDEXER__URL
+                  value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: gnocchi-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: gnocchi-keystone
+              image: ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/gnocchi
+                  name: config
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/gnocchi
+                  name: state
+          restartPolicy: Never
+          securityContext:
+            fsGroup: 42424
+            fsGroupChangePolicy: OnRootMismatch
+            runAsGroup: 42424
+            runAsNonRoot: true
+            runAsUser: 42424
+            seccompProfile:
+              type: RuntimeDefault
+          serviceAccountName: gnocchi
+          tolerations:
+            - effect: NoExecute
+              key: node.kubernetes.io/not-ready
+              operator: Exists
+              tolerationSeconds: 60
+            - effect: NoExecute
+              key: node.kubernetes.io/unreachable
+              operator: Exists
+              tolerationSeconds: 60
+          volumes:
+            - emptyDir: {}
+              name: tmp
+            - name: config
+              projected:
+                sources:
+                  - configMap:
+                      name: gnocchi-conf-43644989296f
+            - name: programs
+              projected:
+                sources:
+                  - configMap:
+                      name: gnocchi-purge-py-15712a44b238
+            - emptyDir: {}
+              name: state
+  schedule: 30 2 * * *
+  startingDeadlineSeconds: 3600
+  successfulJobsHistoryLimit: 1
+  timeZone: Etc/UTC
+---
 # kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-db-sync-a05304f30a27
 apiVersion: batch/v1
 kind: Job
@@ -1390,6 +1584,46 @@ metadata:
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
   name: gnocchi-job-config
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-purge-py-15712a44b238
+apiVersion: v1
+data:
+  gnocchi_purge.py: |
+    """Deletes the resources that ended long ago. gnocchi-metricd then deletes their measures.
+
+    Usage: gnocchi_purge.py DAYS
+    """
+
+    import datetime
+    import sys
+
+    from gnocchi import indexer, service, utils
+
+
+    def main(days: str) -> None:
+        index = indexer.get_driver(service.prepare_service(args=[]))
+        has_ended = {"<": {"ended_at": utils.utcnow() - datetime.timedelta(days=int(days))}}
+        count = 0
+        while resources := index.list_resources(attribute_filter=has_ended, limit=100):
+            for resource in resources:
+                index.delete_resource(resource.id)
+            count += len(resources)
+        print(f"deleted {count} resources")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: gnocchi
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: gnocchi
+    app.kubernetes.io/part-of: genestack
+  name: gnocchi-purge-py-15712a44b238
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-register-programs-ce851bf64fdf

@@ -875,6 +875,210 @@ spec:
     kind: Deployment
     name: masakari-api
 ---
+# kubernetes:batch/v1:CronJob masakari-chart/CronJob/openstack/masakari-db-purge
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  labels:
+    app.kubernetes.io/component: db-purge
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-db-purge
+  namespace: openstack
+spec:
+  concurrencyPolicy: Forbid
+  failedJobsHistoryLimit: 3
+  jobTemplate:
+    spec:
+      backoffLimit: 3
+      podFailurePolicy:
+        rules:
+          - action: Ignore
+            onPodConditions:
+              - status: "True"
+                type: DisruptionTarget
+      template:
+        metadata:
+          labels:
+            app.kubernetes.io/component: db-purge
+            app.kubernetes.io/instance: masakari
+            app.kubernetes.io/managed-by: pulumi
+            app.kubernetes.io/name: masakari
+            app.kubernetes.io/part-of: genestack
+        spec:
+          automountServiceAccountToken: false
+          containers:
+            - command:
+                - /var/lib/openstack/bin/masakari-manage
+                - db
+                - purge
+                - --age_in_days=30
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: masakari-database
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: masakari-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+                - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+                  value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: masakari-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: masakari-keystone
+              image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+              imagePullPolicy: IfNotPresent
+              name: db-purge
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/masakari
+                  name: config
+                  readOnly: true
+                - mountPath: /var/lib/masakari
+                  name: state
+          enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database-proxy.openstack.svc:3306
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: masakari-database
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: masakari-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+                - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+                  value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: masakari-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: masakari-keystone
+              image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/masakari
+                  name: config
+                  readOnly: true
+                - mountPath: /var/lib/masakari
+                  name: state
+          restartPolicy: Never
+          securityContext:
+            fsGroup: 42424
+            fsGroupChangePolicy: OnRootMismatch
+            runAsGroup: 42424
+            runAsNonRoot: true
+            runAsUser: 42424
+            seccompProfile:
+              type: RuntimeDefault
+          serviceAccountName: masakari
+          tolerations:
+            - effect: NoExecute
+              key: node.kubernetes.io/not-ready
+              operator: Exists
+              tolerationSeconds: 60
+            - effect: NoExecute
+              key: node.kubernetes.io/unreachable
+              operator: Exists
+              tolerationSeconds: 60
+          volumes:
+            - emptyDir: {}
+              name: tmp
+            - name: config
+              projected:
+                sources:
+                  - configMap:
+                      name: masakari-conf-1bbd1aeb687a
+                  - configMap:
+                      name: masakari-masakarimonitors-conf-870a4d806638
+            - emptyDir: {}
+              name: state
+  schedule: 10 2 * * *
+  startingDeadlineSeconds: 3600
+  successfulJobsHistoryLimit: 1
+  timeZone: Etc/UTC
+---
 # kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-db-sync-4c1c9bb78613
 apiVersion: batch/v1
 kind: Job

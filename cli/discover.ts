@@ -1,15 +1,16 @@
-import type { KubeObject } from "../../components/chart/object";
-import type { Probe } from "../../components/service/definition";
-import { UserError } from "../../lib/error";
-import { apiPorts } from "../../releases/services";
-import { services } from "../../settings/services";
-import { kubectl } from "../jobs";
-import type { ScriptPod } from "../script-pod";
+import type { KubeObject } from "../components/chart/object";
+import { kubectlWith } from "../components/cluster/kubectl";
+import type { Probe } from "../components/service/definition";
+import { UserError } from "../lib/error";
+import { apiPorts } from "../releases/services";
+import { services } from "../settings/services";
+import { kubectl } from "./jobs";
+import type { ScriptPod } from "./script-pod";
 
 /** An API has a service type, and a dashboard a URL. */
 type Target = Probe & { service: string; type?: string; url?: string };
 
-/** What `genestack verify` learns from the cluster, so that it needs neither the stack file nor its state. */
+/** What a command learns from the cluster, so that it needs neither the stack file nor its state. */
 interface RunningCloud extends Pick<ScriptPod, "image" | "placement"> {
   authUrl: string;
   targets: Target[];
@@ -17,6 +18,11 @@ interface RunningCloud extends Pick<ScriptPod, "image" | "placement"> {
   /** PEM certificates of the cloud's own CAs. */
   cas: string[];
 }
+
+export const adminPassword = {
+  name: "ADMIN_PASSWORD",
+  valueFrom: { secretKeyRef: { name: "keystone-admin", key: "password" } },
+};
 
 async function list(kinds: string): Promise<KubeObject[]> {
   const json = await kubectl([
@@ -29,6 +35,8 @@ async function list(kinds: string): Promise<KubeObject[]> {
 }
 
 export async function discover(isInternal: boolean): Promise<RunningCloud> {
+  // Reports a missing kubeconfig or an unreachable cluster, with its fix.
+  await kubectlWith([], 30)("get", "--raw=/version");
   const hasRoutes = (await kubectl(["api-versions"])).includes("gateway.networking.k8s.io/");
   const objects = await list(
     `deployments,statefulsets${hasRoutes ? ",httproutes.gateway.networking.k8s.io" : ""}`,

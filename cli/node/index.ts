@@ -1,0 +1,67 @@
+import { kubectlWith } from "../../components/cluster/kubectl";
+import { UserError } from "../../lib/error";
+import { exitCodes, type JsonOption, parseTimeout, UsageError } from "../command";
+import { printJson, withLogOnStderr, withProgress } from "../output";
+import { confirm, requireTerminal } from "../update/prompt";
+import { inspect } from "./inspect";
+import { connect } from "./openstack";
+import { drainPlan, type Plan, type Planner, removePlan, undrainPlan } from "./plans";
+
+interface NodeOptions extends JsonOption {
+  dryRun?: boolean;
+  yes?: boolean;
+  timeout?: string;
+}
+
+const command =
+  (verb: string, planner: Planner) =>
+  async (node: string, options: NodeOptions): Promise<number> => {
+    const { json, dryRun, yes } = options;
+    const timeout = parseTimeout(options.timeout ?? "3600");
+    if (!/^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/.test(node))
+      throw new UsageError(`${JSON.stringify(node)} is not a node's name`, {
+        remedy: "see `kubectl get nodes`",
+      });
+    if (!dryRun && !yes) requireTerminal("pass --yes, or --dry-run");
+    const logged = <T>(work: () => Promise<T>): Promise<T> => (json ? withLogOnStderr(work) : work());
+
+    const openstack = await connect(node, timeout);
+    const state = await logged(() => withProgress(`Inspecting ${node}`, () => inspect(node, openstack)));
+    const plan = planner(state, openstack);
+    (json ? console.error : console.log)(planText(node, plan));
+    const applies = !dryRun && plan.blockers.length === 0;
+    if (applies && !yes && !(await confirmed(verb, node))) return exitCodes.failure.code;
+    if (applies) await logged(() => apply(plan));
+    if (json) printJson({ node, applied: applies, ...plan });
+    if (plan.blockers.length === 0) return exitCodes.success.code;
+    throw new UserError(
+      [`cannot ${verb.toLowerCase()} ${node}; nothing was changed:`, ...plan.blockers].join("\n  "),
+      {
+        remedy: "resolve these, and run the command again",
+      },
+    );
+  };
+
+export const drain = command("Drain", drainPlan);
+export const undrain = command("Undrain", undrainPlan);
+export const remove = command("Remove", removePlan);
+
+function planText(node: string, { steps }: Plan): string {
+  const lines = steps.map(({ title, details = [] }, index) =>
+    [`${index + 1}. ${title}`, ...details].join("\n   "),
+  );
+  return [`Plan for ${node}:`, ...lines].join("\n");
+}
+
+async function confirmed(verb: string, node: string): Promise<boolean> {
+  const context = (await kubectlWith()("config", "current-context")).trim();
+  return confirm(`${verb} node "${node}" on cluster "${context}"?`);
+}
+
+async function apply({ steps }: Plan): Promise<void> {
+  for (const [index, { title, run }] of steps.entries()) {
+    console.log(`[${index + 1}/${steps.length}] ${title}`);
+    await run();
+  }
+  console.log("Done.");
+}

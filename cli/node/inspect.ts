@@ -1,0 +1,39 @@
+import type { KubeObject } from "../../components/chart/object";
+import { UserError } from "../../lib/error";
+import { didYouMean } from "../../lib/nearest";
+import { gatewayPorts, isGateway } from "./gateways";
+import { agentPods, isReady, list, outdated } from "./kubernetes";
+import { planLabels } from "./labels";
+import type { Host, OpenStack } from "./openstack";
+
+/** Everything that a plan depends on. A command stores no progress: it continues from what it finds. */
+export interface NodeState extends Host {
+  name: string;
+  /** False also if its Node was deleted. */
+  isReady: boolean;
+  /** The ports that it serves. Undefined unless it is a running gateway chassis. */
+  gatewayPorts?: string[];
+  outdatedPods: KubeObject[];
+  /** Undefined if its Node was deleted. */
+  labels?: ReturnType<typeof planLabels>;
+}
+
+export async function inspect(name: string, openstack: OpenStack): Promise<NodeState> {
+  const [nodes, pods, host] = await Promise.all([list("nodes"), agentPods(name), openstack()]);
+  const node = nodes.find(({ metadata }) => metadata.name === name);
+  if (!node && !host.service && host.agents.length === 0) {
+    const names = nodes.map(({ metadata }) => metadata.name);
+    throw new UserError(`there is no node "${name}"${didYouMean(name, names)}`, {
+      remedy: "see `kubectl get nodes`",
+    });
+  }
+  const isRunning = node !== undefined && isReady(node);
+  return {
+    ...host,
+    name,
+    isReady: isRunning,
+    gatewayPorts: isRunning && isGateway(pods) ? await gatewayPorts(name) : undefined,
+    outdatedPods: isRunning ? (await outdated(pods)).map((daemonSet) => pods[daemonSet]!) : [],
+    labels: node && planLabels(await list("daemonsets,deployments,statefulsets"), node.metadata.labels ?? {}),
+  };
+}

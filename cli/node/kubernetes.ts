@@ -1,0 +1,67 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { KubeObject } from "../../components/chart/object";
+import { UserError } from "../../lib/error";
+import { kubectl } from "../jobs";
+
+export const list = async (...args: string[]): Promise<KubeObject[]> =>
+  (JSON.parse(await kubectl(["get", ...args, "--output=json"])) as { items: KubeObject[] }).items;
+
+export const isReady = ({ metadata, status }: KubeObject): boolean =>
+  !metadata.deletionTimestamp &&
+  ((status.conditions ?? []) as Record<string, string>[]).some(
+    ({ type, status }) => type === "Ready" && status === "True",
+  );
+
+export const daemonSetOf = ({ metadata }: KubeObject): string | undefined =>
+  (metadata.ownerReferences as Record<string, string>[] | undefined)?.find(({ kind }) => kind === "DaemonSet")
+    ?.name;
+
+/** The pods of the cloud's DaemonSets on a node, by DaemonSet. */
+export async function agentPods(node: string): Promise<Record<string, KubeObject>> {
+  const pods = await list(
+    "pods",
+    `--field-selector=spec.nodeName=${node}`,
+    "--selector=app.kubernetes.io/part-of=genestack",
+  );
+  return Object.fromEntries(pods.filter(daemonSetOf).map((pod) => [daemonSetOf(pod)!, pod]));
+}
+
+/** @param pending names what has not happened yet */
+export async function waitFor(what: string, pending: () => Promise<string[]>, minutes = 10): Promise<void> {
+  const deadline = Date.now() + minutes * 60_000;
+  for (let left = await pending(); left.length > 0; left = await pending()) {
+    if (Date.now() > deadline)
+      throw new UserError(`waited ${minutes} minutes for ${what}`, {
+        why: left.join(", "),
+        remedy: "see docs/node-maintenance.md, and run the command again to continue",
+      });
+    await sleep(3000);
+  }
+}
+
+/** @param daemonSets default: all that have a pod on the node */
+export const waitUntilReady = (node: string, daemonSets?: string[]): Promise<void> =>
+  waitFor(`pods on ${node} to be ready`, async () => {
+    const pods = await agentPods(node);
+    return (daemonSets ?? Object.keys(pods)).filter((name) => !pods[name] || !isReady(pods[name]));
+  });
+
+/** The DaemonSets that an update does not roll, in the order in which they start. */
+const updatedOnDelete = ["ovn-ovsdb", "ovn-vswitchd", "nova-libvirt"];
+
+/** Those of them whose pod is older than their template. */
+export async function outdated(pods: Record<string, KubeObject>): Promise<string[]> {
+  const revisions = (await list("controllerrevisions")).sort((a, b) => b.revision - a.revision);
+  const hashOf = (object?: KubeObject): string | undefined =>
+    object?.metadata.labels?.["controller-revision-hash"];
+  return updatedOnDelete.filter(
+    (name) =>
+      pods[name] &&
+      hashOf(pods[name]) !== hashOf(revisions.find((revision) => daemonSetOf(revision) === name)),
+  );
+}
+
+export async function replacePod(pod: KubeObject): Promise<void> {
+  await kubectl(["delete", "pod", pod.metadata.name, "--ignore-not-found", "--wait=false"]);
+  await waitUntilReady(pod.spec.nodeName, [daemonSetOf(pod)!]);
+}

@@ -1,0 +1,130 @@
+"""A node as Nova and Neutron see it."""
+
+from cloud_apis import ApiError, Cloud, Json, quote
+
+# By this reason, `undrain` tells its own work from an operator's or Masakari's.
+REASON = "genestack node drain"
+TASK = "OS-EXT-STS:task_state"
+HOST = "OS-EXT-SRV-ATTR:host"
+POWERED_OFF = 4
+ENDED = {"completed", "confirmed", "reverted", "cancelled", "done", "error", "failed"}
+
+STEPS = {"ACTIVE": "live-migrate", "PAUSED": "live-migrate", "SHUTOFF": "cold-migrate"}
+FIXES = {
+    "ERROR": "reboot it with --hard, or delete it",
+    "RESCUE": "unrescue it",
+    "SHELVED": "offload it",
+    "SUSPENDED": "resume it",
+    "VERIFY_RESIZE": "confirm or revert its resize",
+}
+
+
+class Host:
+    def __init__(self, cloud: Cloud, name: str) -> None:
+        self.cloud = cloud
+        self.name = name
+        # Instance ID -> why its migration failed.
+        self.failures: dict[str, str] = {}
+
+    def _services(self) -> list[Json]:
+        if not self.cloud.has("compute"):
+            return []
+        return self.cloud.compute.get("/os-services", binary="nova-compute")["services"]
+
+    def _agents(self) -> list[Json]:
+        return self.cloud.network.get("/agents")["agents"] if self.cloud.has("network") else []
+
+    def _own(self, records: list[Json]) -> list[Json]:
+        return [record for record in records if record["host"] == self.name]
+
+    def disable(self) -> None:
+        for service in self._own(self._services()):
+            # nova-compute disables itself with such a reason while libvirt is away, and enables itself again.
+            if service["status"] == "enabled" or (service["disabled_reason"] or "").startswith("AUTO: "):
+                fields = {"status": "disabled", "disabled_reason": REASON}
+                self.cloud.compute.put(f"/os-services/{service['id']}", fields)
+
+    def enable(self) -> None:
+        for service in self._own(self._services()):
+            if service["disabled_reason"] == REASON:
+                self.cloud.compute.put(f"/os-services/{service['id']}", {"status": "enabled"})
+
+    def delete_service(self) -> None:
+        for service in self._own(self._services()):
+            self.cloud.compute.delete(f"/os-services/{service['id']}")
+
+    def delete_agents(self) -> None:
+        for agent in self._own(self._agents()):
+            self.cloud.network.delete(f"/agents/{quote(agent['id'])}")
+
+    def down(self) -> list[str]:
+        return [record["binary"] for record in self._own(self._services() + self._agents()) if not is_up(record)]
+
+    def read_instance(self, instance_id: str) -> Json | None:
+        try:
+            return self.cloud.compute.get(f"/servers/{instance_id}")["server"]
+        except ApiError as error:
+            if error.status == 404:
+                return None
+            raise
+
+    def instances(self) -> list[Json]:
+        """Those that need the node, each with its next step or with what blocks it."""
+        if not self.cloud.has("compute"):
+            return []
+        compute = self.cloud.compute
+        # The newest 1,000. Read first, so that an instance that arrives meanwhile is in one of the lists.
+        history = compute.get("/os-migrations", host=self.name)["migrations"]
+        migrations = {one["instance_uuid"]: one for one in reversed(history) if one["status"] not in ENDED}
+        servers = compute.list("/servers/detail", "servers", all_tenants=True, host=self.name)
+        for instance_id in {*migrations, *self.failures} - {server["id"] for server in servers}:
+            server = self.read_instance(instance_id)
+            if not server:
+                continue
+            is_moving = server[TASK] or server["status"] == "VERIFY_RESIZE"
+            # Nova leaves stale records of migrations behind.
+            if is_moving or server[HOST] == self.name or (instance_id in self.failures and server["status"] == "ERROR"):
+                servers.append(server)
+        return [
+            {key: server[key] for key in ("id", "name", "status")} | self._next(server, migrations.get(server["id"]))
+            for server in servers
+        ]
+
+    def _next(self, server: Json, migration: Json | None) -> Json:
+        status = server["status"]
+        if server["id"] in self.failures:
+            return {"blocker": self.failures[server["id"]]}
+        if server[TASK] or status == "BUILD":
+            return {"step": "wait"}
+        if status == "VERIFY_RESIZE" and migration and self._is_own(server, migration):
+            return {"step": "confirm"}
+        return {"step": STEPS[status]} if status in STEPS else {"blocker": FIXES.get(status, "Nova cannot migrate it")}
+
+    def _is_own(self, server: Json, migration: Json) -> bool:
+        """Whether it is a cold migration as a drain starts them. Only its owner may confirm a resize."""
+        return (
+            migration["migration_type"] == "migration"
+            and migration["source_compute"] == self.name
+            and migration["user_id"] == self.cloud.session.get_user_id()
+            and server["OS-EXT-STS:power_state"] == POWERED_OFF
+        )
+
+    def state(self) -> Json:
+        services, agents = self._services(), self._agents()
+        others = [record for record in services + agents if record["host"] != self.name and is_up(record)]
+        service = next(iter(self._own(services)), None)
+        is_foreign = service and service["status"] == "disabled" and service["disabled_reason"] != REASON
+        return {
+            "service": service and {
+                "isUp": is_up(service),
+                "disabledByOthers": (service["disabled_reason"] or "no reason given") if is_foreign else None,
+            },
+            "agents": [agent["binary"] for agent in self._own(agents)],
+            "instances": self.instances(),
+            "hasOtherHypervisor": any(record.get("status") == "enabled" for record in others),
+            "hasOtherGateway": any(record.get("agent_type") == "OVN Controller Gateway agent" for record in others),
+        }
+
+
+def is_up(record: Json) -> bool:
+    return record.get("state") == "up" or record.get("alive", False)

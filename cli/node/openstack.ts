@@ -1,0 +1,56 @@
+import { createHash, randomUUID } from "node:crypto";
+import { UserError } from "../../lib/error";
+import { adminPassword, discover } from "../discover";
+import { readScripts, runScriptPod } from "../script-pod";
+
+/** It has either a step or a blocker. */
+export interface Instance {
+  id: string;
+  name: string;
+  status: string;
+  step?: "live-migrate" | "cold-migrate" | "confirm" | "wait";
+  blocker?: string;
+}
+
+/** A node as Nova and Neutron see it: node_host.py. */
+export interface Host {
+  /** Its nova-compute. */
+  service: { isUp: boolean; disabledByOthers: string | null } | null;
+  agents: string[];
+  instances: Instance[];
+  hasOtherHypervisor: boolean;
+  hasOtherGateway: boolean;
+}
+
+type Action = "disable" | "migrate" | "verify" | "enable" | "deleteService" | "deleteAgents";
+
+/** Runs the actions in a pod, and returns the state after them. */
+export type OpenStack = (...actions: Action[]) => Promise<Host>;
+
+/** @param timeout seconds that each migration may take */
+export async function connect(node: string, timeout: number): Promise<OpenStack> {
+  const { image, placement, authUrl, cas } = await discover(true);
+  return async (...actions) => {
+    // One pod at a time changes a node, and any number may read it.
+    const id = actions.length > 0 ? createHash("sha256").update(node).digest("hex") : randomUUID();
+    const pod = {
+      name: `genestack-node-${id.slice(0, 8)}`,
+      replacesEarlier: true,
+      image,
+      placement,
+      scripts: readScripts(__dirname, ["node.py", "node_host.py", "node_migrations.py"]),
+      input: { authUrl, cas, node, timeout, actions },
+      env: [adminPassword],
+      gracePeriod: 10,
+    };
+    let host: Host | undefined;
+    await runScriptPod(pod, (line) => {
+      if (line.startsWith('{"host"')) ({ host } = JSON.parse(line) as { host: Host });
+      else console.log(line);
+    });
+    if (host) return host;
+    throw new UserError(`the pod ${pod.name} failed, or another command for ${node} replaced it`, {
+      remedy: "fix what its output reports, and run the command again to continue",
+    });
+  };
+}

@@ -1,0 +1,140 @@
+import { UserError } from "../../lib/error";
+import { kubectl } from "../jobs";
+import { moveGateways, restoreGateway } from "./gateways";
+import type { NodeState } from "./inspect";
+import { agentPods, replacePod, waitFor, waitUntilReady } from "./kubernetes";
+import type { Host, Instance, OpenStack } from "./openstack";
+
+interface Step {
+  title: string;
+  details?: string[];
+  run: () => Promise<unknown>;
+}
+
+export interface Plan {
+  steps: Step[];
+  /** With any of these, nothing is changed. */
+  blockers: string[];
+}
+
+export type Planner = (node: NodeState, openstack: OpenStack) => Plan;
+
+export const drainPlan: Planner = (node, openstack) =>
+  join(instancePlan(node, openstack), gatewayPlan(node), podPlan(node, openstack), {
+    steps: [
+      {
+        title: `Verify that the node is empty${node.isReady ? ", and that its agents are up" : ""}`,
+        run: async () => requireEmpty(node, await (node.isReady ? verify(node, openstack) : openstack())),
+      },
+    ],
+  });
+
+export const undrainPlan: Planner = (node, openstack) => {
+  const { name, service } = node;
+  const steps: Step[] = [
+    { title: "Verify that the node's agents are up", run: () => verify(node, openstack) },
+  ];
+  if (node.gatewayPorts)
+    steps.push({ title: "Make it a gateway chassis again", run: () => restoreGateway(name) });
+  if (service)
+    steps.push({
+      title: service.disabledByOthers
+        ? `Leave nova-compute disabled, because no drain disabled it: ${JSON.stringify(service.disabledByOthers)}`
+        : "Enable nova-compute",
+      run: () => openstack("enable"),
+    });
+  return {
+    steps,
+    blockers: node.isReady ? [] : [`the node is not ready; see \`kubectl describe node ${name}\``],
+  };
+};
+
+export const removePlan: Planner = (node, openstack) => {
+  const { keys = [], computeStays, networkStays } = node.labels ?? {};
+  const steps: Step[] = [];
+  if (keys.length > 0)
+    steps.push({
+      title: `Remove the node's labels ${keys.join(", ")}`,
+      run: async () => {
+        requireEmpty(node, await openstack());
+        await kubectl(["label", "node", node.name, ...keys.map((key) => `${key}-`)]);
+      },
+    });
+  // A running agent would register again. Pods of a node that is down never finish terminating.
+  const leaving = networkStays ? /^nova-/ : /^(nova|neutron|ovn)-/;
+  const running = async (): Promise<string[]> =>
+    Object.keys(await agentPods(node.name)).filter((name) => leaving.test(name));
+  if (node.isReady)
+    steps.push({ title: "Wait until its agents have stopped", run: () => waitFor("pods to stop", running) });
+  steps.push({ title: "Delete its compute service from Nova", run: () => openstack("deleteService") });
+  if (!networkStays)
+    steps.push({ title: "Delete its agents from Neutron", run: () => openstack("deleteAgents") });
+  const blockers =
+    computeStays || (networkStays && !node.service && keys.length === 0)
+      ? [
+          "no label of its own selects the node's agents; drain it, delete its Node, and run this command again",
+        ]
+      : [];
+  return join(instancePlan(node, openstack), networkStays ? {} : gatewayPlan(node), { steps, blockers });
+};
+
+const join = (...plans: Partial<Plan>[]): Plan => ({
+  steps: plans.flatMap(({ steps = [] }) => steps),
+  blockers: plans.flatMap(({ blockers = [] }) => blockers),
+});
+
+/** Users choose the names, so they are quoted and their control characters escaped. */
+const describe = ({ id, name, status, step, blocker }: Instance): string =>
+  `instance ${id} ${JSON.stringify(name)} (${status}): ${blocker ?? step}`;
+
+function instancePlan(node: NodeState, openstack: OpenStack): Partial<Plan> {
+  if (!node.service && node.instances.length === 0) return {};
+  const blocker = blockerOfAll(node);
+  const instances = node.instances.map((instance) => (blocker ? { ...instance, blocker } : instance));
+  const step = {
+    title: "Disable nova-compute, and migrate the instances",
+    details: instances.filter((instance) => !instance.blocker).map(describe),
+    run: async () => requireEmpty(node, await openstack("disable", "migrate")),
+  };
+  return { steps: [step], blockers: instances.filter((instance) => instance.blocker).map(describe) };
+}
+
+function blockerOfAll({ service, hasOtherHypervisor }: Host): string | undefined {
+  if (!service?.isUp)
+    return "its nova-compute is down; bring it back, or power the node off and evacuate the instance";
+  return hasOtherHypervisor ? undefined : "no other compute node is up and enabled";
+}
+
+function gatewayPlan({ name, gatewayPorts, hasOtherGateway }: NodeState): Partial<Plan> {
+  if (!gatewayPorts) return {};
+  const details = gatewayPorts.map((port) => `gateway port ${port}`);
+  return {
+    steps: [{ title: "Move the routers' gateways to other nodes", details, run: () => moveGateways(name) }],
+    blockers: hasOtherGateway ? [] : details.map((port) => `${port}: no other gateway node is up`),
+  };
+}
+
+function podPlan(node: NodeState, openstack: OpenStack): Partial<Plan> {
+  const details = node.outdatedPods.map(({ metadata }) => metadata.name);
+  const run = async (): Promise<void> => {
+    // A build that was scheduled before the drain shows on the node only once it has begun.
+    requireEmpty(node, await openstack());
+    for (const pod of node.outdatedPods) await replacePod(pod);
+  };
+  return details.length > 0 ? { steps: [{ title: "Replace the outdated pods", details, run }] } : {};
+}
+
+async function verify({ name }: NodeState, openstack: OpenStack): Promise<Host> {
+  await waitUntilReady(name);
+  return openstack("verify");
+}
+
+function requireEmpty({ name }: NodeState, { instances }: Host): void {
+  if (instances.length === 0) return;
+  throw new UserError(
+    [`${name} is not drained, and stays disabled:`, ...instances.map(describe)].join("\n  "),
+    {
+      remedy: `resolve these and run the command again, or run \`genestack node undrain ${name}\``,
+    },
+  );
+}

@@ -1,0 +1,176 @@
+// @needs empty-cluster
+// @timeout 5400
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { createInterface } from "node:readline";
+import { before, test } from "node:test";
+import { gatewayPorts } from "../../cli/node/gateways";
+import { agentPods, waitUntilReady } from "../../cli/node/kubernetes";
+import { attempt, run } from "../../lib/run";
+import { clusterNodes } from "../../local/node/node";
+import type { Api } from "../support/api";
+import { startBaseWithCeph } from "../support/base-with-ceph";
+import { eventually, kubectl, namespace } from "../support/cloud";
+import {
+  boot,
+  deleteInstance,
+  imageNamed,
+  type Instance,
+  ssh,
+  startPing,
+  untilActive,
+  untilStatus,
+} from "../support/instances";
+
+let api: Api;
+/** The node with the router's gateway. */
+let node: string;
+let router: string;
+let running: Instance[];
+let stopped: Instance;
+
+const genestack = (...args: string[]) => attempt("genestack", ["node", ...args], { timeout: 1500 });
+const act = ({ id }: Instance, action: object) => api("compute", `POST /servers/${id}/action`, action);
+const until = ({ id }: Instance, status: string) => untilStatus(api, "compute", `/servers/${id}`, status);
+const service = async () => (await api("compute", `GET /os-services?host=${node}`)).services[0];
+const agents = async (): Promise<any[]> => (await api("network", `GET /v2.0/agents?host=${node}`)).agents;
+const isGateway = async () => (await agents()).some(({ agent_type }) => /Gateway/.test(agent_type));
+const bootIds = () =>
+  Promise.all(running.map((instance) => ssh(instance, "cat /proc/sys/kernel/random/boot_id")));
+const bootOnNode = async (name: string) =>
+  boot(api, { name, host: node, imageRef: (await imageNamed(api, "guest")).id });
+
+async function succeed(verb: string): Promise<void> {
+  const { code, stdout, stderr } = await genestack(verb, node, "--yes", "--json");
+  console.log(stderr);
+  assert.equal(code, 0);
+  assert.equal(JSON.parse(stdout).applied, true);
+}
+
+/** OVN elects a gateway over its tunnels, and the userspace datapath ends a tunnel only at an address of a bridge. */
+async function connectTunnels(): Promise<void> {
+  for (const [index, { name }] of clusterNodes().entries()) {
+    const address = `172.24.5.${index + 1}`;
+    const script = `ip address replace ${address}/24 dev br-ex; ip link set br-ex up
+      ovs-vsctl --db=unix:/run/openvswitch/db.sock set Open_vSwitch . external-ids:ovn-encap-ip=${address}`;
+    await kubectl(
+      "exec",
+      "-n",
+      namespace,
+      (await agentPods(name))["ovn-vswitchd"]!.metadata.name,
+      "--",
+      "sh",
+      "-ec",
+      script,
+    );
+  }
+}
+
+before(async () => {
+  api = await startBaseWithCeph();
+  await connectTunnels();
+  const { networks } = await api("network", "GET /v2.0/networks?name=external");
+  const created = await api("network", "POST /v2.0/routers", {
+    router: { external_gateway_info: { network_id: networks[0].id } },
+  });
+  router = created.router.external_gateway_info.external_fixed_ips[0].ip_address;
+  await eventually("the router has a gateway node", 120, async () => {
+    for (const { name } of clusterNodes()) if ((await gatewayPorts(name)).length > 0) node = name;
+    return node;
+  });
+  stopped = await bootOnNode('stopped "one"');
+  running = [await bootOnNode("first"), await bootOnNode("second")];
+  await bootIds();
+});
+
+test("An instance that cannot move is listed, and nothing is changed", async () => {
+  await act(stopped, { "os-resetState": { state: "error" } });
+  const { code, stderr } = await genestack("drain", node, "--yes");
+  await act(stopped, { "os-resetState": { state: "active" } });
+  await act(stopped, { "os-stop": null });
+  assert.equal(code, 1);
+  assert.match(stderr, new RegExp(`nothing was changed:\\n  instance ${stopped.id} .*ERROR.*\\n  fix:`));
+  assert.equal((await service()).status, "enabled");
+  await until(stopped, "SHUTOFF");
+});
+
+test("A node with two running instances is drained under a ping, by a command that is killed and run again", async (context) => {
+  await kubectl(
+    "rollout",
+    "restart",
+    "-n",
+    namespace,
+    "daemonset",
+    "nova-libvirt",
+    "ovn-ovsdb",
+    "ovn-vswitchd",
+  );
+  const [pods, booted] = [await agentPods(node), await bootIds()];
+  const pings = [router, ...running.map(({ address }) => address)].map((address) =>
+    startPing(context, address),
+  );
+
+  const first = spawn("genestack", ["node", "drain", node, "--yes"], {
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  for await (const line of createInterface(first.stdout))
+    if (line.startsWith("  live-migrate")) first.kill("SIGKILL");
+  assert.ok(first.killed);
+  await succeed("drain");
+
+  for (const lost of await Promise.all(pings.map((stop) => stop()))) assert.ok(lost <= 25);
+  assert.deepEqual(await bootIds(), booted);
+  assert.deepEqual((await api("compute", `GET /servers?host=${node}`)).servers, []);
+  await until(stopped, "SHUTOFF");
+  assert.equal((await service()).status, "disabled");
+  const replaced = Object.entries(await agentPods(node)).filter(
+    ([name, pod]) => pod.metadata.name !== pods[name]!.metadata.name,
+  );
+  assert.deepEqual(
+    replaced.map(([name]) => name),
+    ["nova-libvirt", "ovn-ovsdb", "ovn-vswitchd"],
+  );
+});
+
+test("It stays drained when ovn-controller restarts, and comes back with undrain", async () => {
+  await kubectl("delete", "pod", "-n", namespace, (await agentPods(node))["ovn-controller"]!.metadata.name);
+  await waitUntilReady(node, ["ovn-controller"]);
+  assert.equal(await isGateway(), false);
+  await succeed("undrain");
+  await eventually("it is a gateway", 60, isGateway);
+  await act(running[0]!, { "os-migrateLive": { host: node, block_migration: "auto" } });
+  assert.equal((await untilActive(api, running[0]!.id)).host, node);
+  assert.equal(await ssh(running[0]!, "echo reachable"), "reachable");
+});
+
+test("A migration that fails stops the drain with its reason, before the gateways move", async () => {
+  for (const instance of [stopped, ...running]) await deleteInstance(api, instance);
+  const { aggregate } = await api("compute", "POST /os-aggregates", {
+    aggregate: { name: "alone", availability_zone: "alone" },
+  });
+  await api("compute", `POST /os-aggregates/${aggregate.id}/action`, { add_host: { host: node } });
+  const pinned = await boot(api, {
+    availability_zone: "alone",
+    imageRef: (await imageNamed(api, "guest")).id,
+  });
+  const { code, stderr } = await genestack("drain", node, "--yes");
+  await deleteInstance(api, pinned);
+  assert.equal(code, 1);
+  assert.match(stderr, new RegExp(`instance ${pinned.id} .*live-migrate failed .*No valid host`));
+  assert.equal(await isGateway(), true);
+});
+
+test("A node that no label selects is removed only after its Node is deleted", async () => {
+  assert.match(
+    (await genestack("remove", node, "--yes")).stderr,
+    /nothing was changed:\n {2}no label of its own/,
+  );
+  node = clusterNodes().at(-1)!.name;
+  await run("genestack", ["local", "node", "stop", node.at(-1)!], { timeout: 300 });
+  await kubectl("delete", "node", node);
+  // It also ran a third of the control plane.
+  await eventually("Nova lists it as down", 290, async () => (await service()).state === "down");
+  await succeed("remove");
+  assert.equal(await service(), undefined);
+  await eventually("its agents are deleted", 60, async () => (await agents()).length === 0);
+});

@@ -1,0 +1,81 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { NodeState } from "../../../cli/node/inspect";
+import { planLabels } from "../../../cli/node/labels";
+import { drainPlan, removePlan, undrainPlan } from "../../../cli/node/plans";
+import { run } from "./run";
+import { calls, useStubs } from "./stubs";
+
+useStubs();
+
+const node: NodeState = {
+  name: "compute-7",
+  isReady: true,
+  service: { isUp: true, disabledByOthers: null },
+  agents: ["ovn-controller"],
+  instances: [{ id: "1", name: "web\n\x1b[2J", status: "ACTIVE", step: "live-migrate" }],
+  hasOtherHypervisor: true,
+  hasOtherGateway: true,
+  gatewayPorts: ["cr-lrp-1"],
+  outdatedPods: [{ apiVersion: "v1", kind: "Pod", metadata: { name: "ovn-vswitchd-x" } }],
+  labels: { keys: ["compute"], computeStays: false, networkStays: false },
+};
+const openstack = async () => node;
+
+test("Bad arguments are refused before the cluster is called", async () => {
+  await assert.rejects(run("node", "drain", "a,b", "-y"), /not a node's name/);
+  await assert.rejects(run("node", "drain", "a", "-y", "--timeout=1h"), /number of seconds/);
+  await assert.rejects(run("node", "remove", "a"), /pass --yes/);
+  assert.equal(calls(), "");
+});
+
+test("A plan is blocked if instances or gateways have nowhere to go", () => {
+  for (const plan of [drainPlan, removePlan]) {
+    const blockers = (change: Partial<NodeState>) => plan({ ...node, ...change }, openstack).blockers.join();
+    assert.equal(blockers({}), "");
+    assert.equal(
+      blockers({ hasOtherHypervisor: false }),
+      String.raw`instance 1 "web\n\u001b[2J" (ACTIVE): no other compute node is up and enabled`,
+    );
+    assert.match(blockers({ hasOtherGateway: false }), /cr-lrp-1: no other gateway/);
+    assert.match(blockers({ service: { isUp: false, disabledByOthers: null } }), /evacuate/);
+  }
+  assert.match(undrainPlan({ ...node, isReady: false }, openstack).blockers.join(), /not ready/);
+});
+
+test("No pod is replaced and no label removed under an instance that has arrived since the plan", async () => {
+  const steps = [drainPlan, removePlan].flatMap((plan) => plan({ ...node, instances: [] }, openstack).steps);
+  for (const title of [/^Replace/, /^Remove/])
+    await assert.rejects(steps.find((step) => title.test(step.title))!.run(), /is not drained/);
+  assert.equal(calls(), "");
+});
+
+test("Only the labels that select nothing but node agents are removed", () => {
+  const workload = (kind: string, name: string, spec: object): any => ({
+    kind,
+    metadata: { name },
+    spec: { template: { spec } },
+  });
+  const labels = { compute: "yes", network: "yes", "kubernetes.io/os": "linux", rack: "7" };
+  const nodeSelectorTerms = ["compute", "network"].map((key) => ({
+    matchExpressions: [{ key, operator: "In", values: ["yes"] }],
+  }));
+  const agents = [
+    workload("DaemonSet", "nova-compute", { nodeSelector: { compute: "yes", "kubernetes.io/os": "linux" } }),
+    workload("DaemonSet", "ovn-vswitchd", {
+      affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } },
+    }),
+  ];
+  assert.deepEqual(planLabels(agents, labels), {
+    keys: ["compute", "network"],
+    computeStays: false,
+    networkStays: false,
+  });
+  const api = workload("Deployment", "nova-api", { nodeSelector: { network: "yes" } });
+  assert.deepEqual(planLabels([...agents, api], labels), {
+    keys: ["compute"],
+    computeStays: false,
+    networkStays: true,
+  });
+  assert.equal(planLabels([workload("DaemonSet", "nova-compute", {})], labels).computeStays, true);
+});
