@@ -4,7 +4,7 @@ import type { Probe } from "../components/service/definition";
 import { UserError } from "../lib/error";
 import { apiPorts } from "../releases/services";
 import { services } from "../settings/services";
-import { kubectl } from "./jobs";
+import { kubectl, list } from "./jobs";
 import type { ScriptPod } from "./script-pod";
 
 /** An API has a service type, and a dashboard a URL. */
@@ -24,22 +24,13 @@ export const adminPassword = {
   valueFrom: { secretKeyRef: { name: "keystone-admin", key: "password" } },
 };
 
-async function list(kinds: string): Promise<KubeObject[]> {
-  const json = await kubectl([
-    "get",
-    kinds,
-    "--selector=app.kubernetes.io/part-of=genestack",
-    "--output=json",
-  ]);
-  return (JSON.parse(json) as { items: KubeObject[] }).items;
-}
-
 export async function discover(isInternal: boolean): Promise<RunningCloud> {
   // Reports a missing kubeconfig or an unreachable cluster, with its fix.
   await kubectlWith([], 30)("get", "--raw=/version");
   const hasRoutes = (await kubectl(["api-versions"])).includes("gateway.networking.k8s.io/");
   const objects = await list(
     `deployments,statefulsets${hasRoutes ? ",httproutes.gateway.networking.k8s.io" : ""}`,
+    "--selector=app.kubernetes.io/part-of=genestack",
   );
   const find = (kind: string, name: string): KubeObject | undefined =>
     objects.find((object) => object.kind === kind && object.metadata.name === name);

@@ -9,6 +9,10 @@ const namespace = "openstack";
 export const kubectl = (args: string[], options: RunOptions = {}): Promise<string> =>
   run("kubectl", [...args, `--namespace=${namespace}`], { timeout: 60, ...options });
 
+/** What `kubectl get` lists there. */
+export const list = async (...args: string[]): Promise<KubeObject[]> =>
+  (JSON.parse(await kubectl(["get", ...args, "--output=json"])) as { items: KubeObject[] }).items;
+
 export class JobFailed extends UserError {
   constructor(readonly output: string) {
     super("the Job failed", { why: output });

@@ -2,7 +2,8 @@ import type { KubeObject } from "../../components/chart/object";
 import { openvswitchFolder } from "../../components/openstack/ovn/access";
 import { UserError } from "../../lib/error";
 import { run } from "../../lib/run";
-import { agentPods, isReady, list, waitFor } from "./kubernetes";
+import { list } from "../jobs";
+import { agentPods, isReady, waitFor } from "./kubernetes";
 
 /** A key of Open vSwitch's external IDs, which ovn-chassis.sh reads. */
 const mark = "genestack-drained";

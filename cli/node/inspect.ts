@@ -1,8 +1,9 @@
 import type { KubeObject } from "../../components/chart/object";
 import { UserError } from "../../lib/error";
 import { didYouMean } from "../../lib/nearest";
+import { list } from "../jobs";
 import { gatewayPorts, isGateway } from "./gateways";
-import { agentPods, isReady, list, outdated } from "./kubernetes";
+import { agentPods, isReady, outdated } from "./kubernetes";
 import { planLabels } from "./labels";
 import type { Host, OpenStack } from "./openstack";
 

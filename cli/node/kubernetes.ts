@@ -1,10 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KubeObject } from "../../components/chart/object";
 import { UserError } from "../../lib/error";
-import { kubectl } from "../jobs";
-
-export const list = async (...args: string[]): Promise<KubeObject[]> =>
-  (JSON.parse(await kubectl(["get", ...args, "--output=json"])) as { items: KubeObject[] }).items;
+import { kubectl, list } from "../jobs";
 
 export const isReady = ({ metadata, status }: KubeObject): boolean =>
   !metadata.deletionTimestamp &&
@@ -12,7 +9,7 @@ export const isReady = ({ metadata, status }: KubeObject): boolean =>
     ({ type, status }) => type === "Ready" && status === "True",
   );
 
-export const daemonSetOf = ({ metadata }: KubeObject): string | undefined =>
+const daemonSetOf = ({ metadata }: KubeObject): string | undefined =>
   (metadata.ownerReferences as Record<string, string>[] | undefined)?.find(({ kind }) => kind === "DaemonSet")
     ?.name;
 

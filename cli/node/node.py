@@ -1,4 +1,4 @@
-"""The calls to OpenStack of `genestack node`. Prints progress, then the node's state as one line of JSON.
+"""The OpenStack API calls of `genestack node`. Prints progress, then the node's state as one line of JSON.
 
 Usage: node.py FILE    see openstack.ts; ADMIN_PASSWORD is set
 """

@@ -39,7 +39,7 @@ class Host:
 
     def disable(self) -> None:
         for service in self._own(self._services()):
-            # nova-compute disables itself with such a reason while libvirt is away, and enables itself again.
+            # nova-compute disables itself with such a reason while libvirt is unreachable, and enables itself again.
             if service["status"] == "enabled" or (service["disabled_reason"] or "").startswith("AUTO: "):
                 fields = {"status": "disabled", "disabled_reason": REASON}
                 self.cloud.compute.put(f"/os-services/{service['id']}", fields)

@@ -1,14 +1,11 @@
 import type { KubeObject } from "../../components/chart/object";
 import { hasStarted, migrationSelector } from "../../components/preflight/tables";
-import { kubectl, outcomeOf } from "../jobs";
+import { kubectl, list, outcomeOf } from "../jobs";
 
 /** Deleting waits for the pods to terminate. */
 const deletion = { timeout: 400 };
 
-export async function readMigrationJobs(): Promise<KubeObject[]> {
-  const json = await kubectl(["get", "jobs", `--selector=${migrationSelector}`, "--output=json"]);
-  return (JSON.parse(json) as { items: KubeObject[] }).items;
-}
+export const readMigrationJobs = (): Promise<KubeObject[]> => list("jobs", `--selector=${migrationSelector}`);
 
 /**
  * Stops migrations that would retry on the restored database. The Jobs stay as the record of the changed schema until the

@@ -1,15 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KubeObject } from "../../components/chart/object";
 import { UserError } from "../../lib/error";
-import { kubectl } from "../jobs";
+import { list } from "../jobs";
 import { restartWorkloads } from "../restart";
 
 const nameOf = ({ kind, metadata }: KubeObject): string => `${kind.toLowerCase()}/${metadata.name}`;
 
-async function readWorkloads(): Promise<KubeObject[]> {
-  const json = await kubectl(["get", "deployments,statefulsets,daemonsets", "--output=json"]);
-  return (JSON.parse(json) as { items: KubeObject[] }).items;
-}
+const readWorkloads = (): Promise<KubeObject[]> => list("deployments,statefulsets,daemonsets");
 
 export const runningImages = async (): Promise<string[]> =>
   (await readWorkloads()).flatMap(({ spec }) =>

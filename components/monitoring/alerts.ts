@@ -32,49 +32,9 @@ const isReplaced = (daemonSet: string, others: string): string =>
   `(kube_daemonset_status_desired_number_scheduled{daemonset="${daemonSet}"} == 0
     and on () kube_daemonset_status_number_ready{daemonset=~"${others}"} > 0)`;
 
-/** test/drills/8-alerts.test.ts requires a fault for each. */
+/** test/drills/8-alerts.test.ts requires a fault for each. Add new ones last: JSON patches address rules by index. */
 export const alerts = (brokers: number) =>
   ({
-    ...openstackAlerts,
-    Watchdog: {
-      expr: "vector(1)",
-      seconds: 0,
-      severity: "none",
-      summary: "Alerting works. This alert always fires",
-      remedy: "route it to a dead man's switch",
-    },
-    PublicEndpointDown: {
-      expr: 'probe_success{job="public"} == 0',
-      seconds: 60,
-      severity: "critical",
-      summary: "https://{service} does not respond to the cluster's pods",
-      remedy: "kubectl get gateways,httproutes -n openstack",
-    },
-    CertificateExpiring: {
-      expr: "min by (service) (probe_ssl_earliest_cert_expiry) - time() < 14 * 86400",
-      seconds: 30,
-      severity: "warning",
-      summary: "The certificate of {service} expires in less than 14 days",
-      remedy: "kubectl describe certificates -n openstack",
-    },
-    VolumeFillingUp: {
-      expr: `${volumeUsage} > 0.85`,
-      // The kubelet measures only every one to two minutes.
-      seconds: 0,
-      severity: "warning",
-      summary: "The volume {persistentvolumeclaim} is more than 85 % full",
-      remedy: "expand it; docs/storage.md",
-    },
-    DaemonSetWithoutPods: {
-      expr: `max by (namespace, daemonset) (kube_daemonset_status_number_ready == 0
-        and time() - kube_daemonset_created > ${startup}
-        unless ${isReplaced("nova-compute", "nova-compute-.+")}
-        unless ${isReplaced("ovn-controller", "ovn-gateway")})`,
-      seconds: 60,
-      severity: "critical",
-      summary: "No pod of {daemonset} is ready, or no node matches its selector",
-      remedy: "kubectl describe daemonset -n {namespace} {daemonset}",
-    },
     ApiDown: {
       expr: 'probe_success{job="api"} == 0',
       seconds: 60,
@@ -176,6 +136,46 @@ export const alerts = (brokers: number) =>
       severity: "warning",
       summary: "Metrics of {job} are missing, so its alerts cannot fire",
       remedy: "kubectl logs -n openstack -l app.kubernetes.io/name=exporters --prefix",
+    },
+    ...openstackAlerts,
+    Watchdog: {
+      expr: "vector(1)",
+      seconds: 0,
+      severity: "none",
+      summary: "Alerting works. This alert always fires",
+      remedy: "route it to a dead man's switch",
+    },
+    PublicEndpointDown: {
+      expr: 'probe_success{job="public"} == 0',
+      seconds: 60,
+      severity: "critical",
+      summary: "https://{service} does not respond to the cluster's pods",
+      remedy: "kubectl get gateways,httproutes -n openstack",
+    },
+    CertificateExpiring: {
+      expr: "min by (service) (probe_ssl_earliest_cert_expiry) - time() < 14 * 86400",
+      seconds: 30,
+      severity: "warning",
+      summary: "The certificate of {service} expires in less than 14 days",
+      remedy: "kubectl describe certificates -n openstack",
+    },
+    VolumeFillingUp: {
+      expr: `${volumeUsage} > 0.85`,
+      // The kubelet measures only every one to two minutes.
+      seconds: 0,
+      severity: "warning",
+      summary: "The volume {persistentvolumeclaim} is more than 85 % full",
+      remedy: "expand it; docs/storage.md",
+    },
+    DaemonSetWithoutPods: {
+      expr: `max by (namespace, daemonset) (kube_daemonset_status_number_ready == 0
+        and time() - kube_daemonset_created > ${startup}
+        unless ${isReplaced("nova-compute", "nova-compute-.+")}
+        unless ${isReplaced("ovn-controller", "ovn-gateway")})`,
+      seconds: 60,
+      severity: "critical",
+      summary: "No pod of {daemonset} is ready, or no node matches its selector",
+      remedy: "kubectl describe daemonset -n {namespace} {daemonset}",
     },
   }) satisfies Record<string, Alert>;
 

@@ -41,9 +41,9 @@ export function exporterValues(args: MonitoringArgs, account: DatabaseAccount): 
   };
   const ports = new Set([
     database.port,
-    account.readerPort ?? database.port,
     ...apiUrls(args).map((url) => Number(new URL(url).port)),
     ...(neutron ? [ovnPorts.nb.clients, ovnPorts.sb.clients] : []),
+    account.readerPort ?? database.port,
   ]);
   return values.parse({
     service: "exporters",

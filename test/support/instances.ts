@@ -35,7 +35,7 @@ export async function untilActive(api: Api, id: string): Promise<Instance> {
   const server = await untilStatus(api, "compute", `/servers/${id}`, "ACTIVE");
   return {
     id,
-    address: Object.values<any>(server.addresses)[0][0].addr,
+    address: server.addresses.external[0].addr,
     host: server["OS-EXT-SRV-ATTR:host"],
   };
 }

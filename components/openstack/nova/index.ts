@@ -121,12 +121,10 @@ const archive = (days = 90): Pod & { schedule: string } => ({
   schedule: "17 3 * * *",
   // Status 1 says that there was something to do, 0 that there was nothing.
   command: [
-    ...[
-      "/bin/sh",
-      "-c",
-      `"$@" --before "$(date --utc --date='${days} days ago' +%F)" || [ $? -eq 1 ]`,
-      "archive",
-    ],
+    "/bin/sh",
+    "-c",
+    `"$@" --before "$(date --utc --date='${days} days ago' +%F)" || [ $? -eq 1 ]`,
+    "archive",
     ...manage("db", "archive_deleted_rows", "--all-cells", "--until-complete", "--purge"),
   ],
 });
