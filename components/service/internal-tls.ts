@@ -33,12 +33,14 @@ export function trustingConfiguration(
 ): Configuration {
   const files = Object.entries(configuration).map(([file, groups]): [string, Groups] => {
     const typeOf = optionTypes(service, release, file, groups);
-    const trusting = Object.keys(groups).map((group): [string, Groups[string]] => [
-      group,
-      Object.fromEntries(
-        options.filter((option) => typeOf(group, option)).map((option) => [option, authorityFile]),
-      ),
-    ]);
+    const trusting = Object.keys(groups).map((group): [string, Groups[string]] => {
+      // A deprecated name has no effect beside the current one, and the options check refuses that.
+      const superseded = typeOf(group, "cafile")?.formerly ?? [];
+      const known = options.filter(
+        (option) => typeOf(group, option) && !superseded.includes(`${group}.${option}`),
+      );
+      return [group, Object.fromEntries(known.map((option) => [option, authorityFile]))];
+    });
     return [file, Object.fromEntries(trusting.filter(([, told]) => Object.keys(told).length > 0))];
   });
   return Object.fromEntries(files);

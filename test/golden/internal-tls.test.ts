@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
 import type { KubeObject } from "../../components/chart";
+import { serviceNames } from "../../settings/schema";
 import { podsOf } from "../support/golden";
 import { objectsOf, previewFromNothing, previewSteps } from "../support/preview";
 
@@ -88,3 +89,19 @@ test("Who names an issuer gets no cert-manager; an address as domain is refused"
     /internalTls needs hostnames, but genestack:domain is an IP address/,
   );
 });
+
+for (const release of ["2025.1", "2026.1"])
+  test(`All services of ${release} accept their TLS options, and Heat trusts the CA for EC2 tokens`, async () => {
+    const steps = await previewSteps("base", {
+      "genestack:gateway": gateway,
+      "genestack:internalTls": true,
+      "genestack:release": release,
+      "genestack:services": serviceNames,
+      "genestack:imageRegistry": "genestack.local",
+      "genestack:database": { maxConnections: 2500 },
+    });
+    const config = objectsOf(steps).find(({ object }) => object.data?.["heat.conf"])!.object.data[
+      "heat.conf"
+    ];
+    assert.match(config, /^\[ec2authtoken\]\n(.+\n)*ca_?file = \/etc\/internal-tls\/ca\.crt$/m);
+  });
