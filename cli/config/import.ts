@@ -1,5 +1,4 @@
 import { writeFileSync } from "node:fs";
-import { stringify } from "yaml";
 import type { Configuration } from "../../components/service/configuration";
 import { UserError } from "../../lib/error";
 import { fileCheck } from "../../releases/catalogue/check-file";
@@ -8,6 +7,7 @@ import { plain, type Section, typedSections, valueOf } from "../../releases/cata
 import { type Component, versions } from "../../releases/versions";
 import { type JsonOption, UsageError } from "../command";
 import { printJson } from "../output";
+import { stackYaml } from "../update/stack-file";
 import { chartLists, type ConfSection, confSections, serviceOfValues, variants } from "./conf-sections";
 import { type Judgement, judge } from "./judge";
 import { type Subject, subjectOf } from "./known";
@@ -51,7 +51,7 @@ export async function importValues(paths: string[], options: ImportOptions): Pro
     console.error(
       [...warnings.map((warning) => `warning: ${warning}`), reportText(subject, result)].join("\n"),
     );
-    const text = stringify({ config: settings }, { lineWidth: 0 });
+    const text = stackYaml({ config: settings });
     if (options.output === undefined) console.log(text.trimEnd());
     else writeOutput(options.output, text);
   }

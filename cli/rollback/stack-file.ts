@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { isMap, parseDocument, parse as parseYaml } from "yaml";
 import { isEncrypted } from "../images/stack";
+import { stackYaml } from "../update/stack-file";
 import type { PulumiUpdate } from "../updates";
 
 type Config = NonNullable<PulumiUpdate["config"]>;
@@ -61,7 +62,7 @@ export function withSettingsOf(
     if (kept(key)) continue;
     if (sameValue(defaults[key], value)) document.deleteIn(["config", key]);
     else if (!sameValue(document.toJS()?.config?.[key], value))
-      document.setIn(["config", key], document.createNode(value));
+      document.setIn(["config", key], parseDocument(stackYaml(value)).contents);
   }
   return document.toString({ lineWidth: 0 });
 }

@@ -2,12 +2,16 @@ import { z } from "zod";
 import { patches } from "../chart/patch-settings";
 import { subnet } from "./subnet";
 
+/** Go's default format of a time. */
+const rewrittenDate = /^\d{4}-\d\d-\d\d [\d:.]+ [+-]\d{4} \S+$/;
+
 /** The services' tables use MariaDB's three-byte UTF-8. */
 const text = (length = 255) =>
   z
     .string()
     .max(length, `at most ${length} characters`)
-    .refine((value) => !/[\p{Cc}\u{10000}-\u{10ffff}]/u.test(value), "one line of text without emoji");
+    .refine((value) => !/[\p{Cc}\u{10000}-\u{10ffff}]/u.test(value), "one line of text without emoji")
+    .refine((value) => !rewrittenDate.test(value), "quoted, because Pulumi rewrites an unquoted date");
 
 const name = (length?: number) => text(length).regex(/^\S(.*\S)?$/, "text without spaces at its ends");
 

@@ -4,8 +4,6 @@ import { parse } from "yaml";
 import { textOf } from "../support/manual";
 import { objectsOf, previewSteps } from "../support/preview";
 
-process.env.PULUMI_SKIP_CHECKPOINTS = "true";
-
 test("The SCS example previews, and the pods that use Ceph wait for its check", async () => {
   const { config } = parse(textOf("docs/examples/Pulumi.scs.yaml"));
   const steps = await previewSteps("base", {

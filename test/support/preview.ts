@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { parse, stringify } from "yaml";
+import { parse } from "yaml";
+import { stackYaml } from "../../cli/update/stack-file";
 import { project } from "../../lib/paths";
 import type { RunResult } from "../../lib/run";
 import { serviceNames } from "../../settings/schema";
@@ -41,7 +42,7 @@ export async function previewFromNothing(
 ): Promise<RunResult> {
   const file = `Pulumi.${stack}.yaml`;
   const { config } = parse(readFileSync(join(project, file), "utf8")) as { config: Overlay };
-  const files = { [file]: stringify({ config: { ...config, ...overlay } }) };
+  const files = { [file]: stackYaml({ config: { ...config, ...overlay } }) };
   return inSandbox(stack, { files, links: ["index.ts"] }, ({ pulumi }) => pulumi("preview", ...args));
 }
 

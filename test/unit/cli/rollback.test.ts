@@ -216,6 +216,14 @@ encryptionsalt: v1:def
   );
 });
 
+test("A rollback quotes strings that Pulumi would read as a date or a number", () => {
+  const record = update({ resources: { built: "2026-12-01", serial: "1_000", disk: 1 } });
+  assert.equal(
+    withSettingsOf("config:\n  genestack:resources: {}\n", record, {}),
+    'config:\n  genestack:resources:\n    built: "2026-12-01"\n    serial: "1_000"\n    disk: 1\n',
+  );
+});
+
 test("Settings that no update has had are known", () => {
   const record = update({ footprint: "base", cache: { memory: 64 }, keystone: { release: "2025.1" } });
   record.config!["genestack:imageRegistryLogin"] = { secret: true };

@@ -33,6 +33,7 @@ const mistakes: [object, RegExp][] = [
   [image({ url: "https://example.org/a.raw.xz" }), /uncompressed/],
   [image({ properties: { owner: "x" } }), /not a field of the image/],
   [image({ properties: { os_version: 22.1 } }), /os_version: is 22.1/],
+  [image({ properties: { built: "2026-12-01 00:00:00 +0000 UTC" } }), /built: .* must be quoted/],
   [{ networks: { a: { physicalNetwork: "physnet2" } } }, /has no physnet2/],
   [{ networks: { a: { ...network, vlan: 5 } } }, /physnet1.vlans first/],
   [{ networks: { a: network, b: network } }, /same physical network and VLAN as a/],
