@@ -10,17 +10,22 @@ export type Kubectl = (...args: string[]) => Promise<string>;
 
 const execute = promisify(execFile);
 
+/** The API server's own default. A cluster that has answered is reachable, and a large one takes long to list its pods. */
+const secondsOnceReached = 60;
+
 /**
  * kubectl supports every authentication method that a kubeconfig can name.
  *
  * @param flags select the cluster. Default: the current context of KUBECONFIG.
- * @param seconds to wait for each answer
+ * @param seconds to wait for the first answer
  */
 export function kubectlWith(flags: string[] = [], seconds = 5): Kubectl {
   const run: Kubectl = async (...args) => {
     try {
       const limits = { maxBuffer: 2 ** 28, timeout: (seconds + 1) * 1000 };
-      return (await execute("kubectl", [...flags, ...args, `--request-timeout=${seconds}s`], limits)).stdout;
+      const hasTimeout = args.some((arg) => arg.startsWith("--request-timeout="));
+      const timeout = hasTimeout ? [] : [`--request-timeout=${seconds}s`];
+      return (await execute("kubectl", [...flags, ...args, ...timeout], limits)).stdout;
     } catch (error) {
       const { code, stderr = "" } = error as { code?: unknown; stderr?: string };
       if (code === "ENOENT")
@@ -37,6 +42,8 @@ export function kubectlWith(flags: string[] = [], seconds = 5): Kubectl {
   return async (...args) => {
     // Without a kubeconfig, kubectl would call whatever listens on port 8080 of this machine.
     if (!process.env.KUBERNETES_SERVICE_HOST) await (configured ??= run("config", "view", "--minify"));
-    return run(...args);
+    const output = await run(...args);
+    seconds = secondsOnceReached;
+    return output;
   };
 }

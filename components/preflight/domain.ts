@@ -5,21 +5,24 @@ import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
 import { isReady } from "./scheduling";
 
-/** A kubelet is reached through the API server, which may hang on it. `genestack check` has ten seconds in all. */
-const kubeletMilliseconds = 2500;
+/** A kubelet is reached through the API server, which may hang on it. */
+const kubeletTimeout = "--request-timeout=2500ms";
 
 /** The kubelet's clusterDomain and the zones of CoreDNS. Either may be hidden from us, so neither is required. */
 export async function readClusterDomains(kubectl: Kubectl, nodes: Promise<KubeObject[]>): Promise<string[]> {
   const ofKubelet = async (): Promise<string[]> => {
     const node = (await nodes).find(isReady);
     if (!node) return [];
-    const answer = await kubectl("get", `--raw=/api/v1/nodes/${node.metadata.name}/proxy/configz`);
+    const answer = await kubectl(
+      "get",
+      `--raw=/api/v1/nodes/${node.metadata.name}/proxy/configz`,
+      kubeletTimeout,
+    );
     const { kubeletconfig } = JSON.parse(answer) as { kubeletconfig: { clusterDomain?: string } };
     return kubeletconfig.clusterDomain ? [kubeletconfig.clusterDomain] : [];
   };
-  const tooLate = new Promise<string[]>((resolve) => setTimeout(resolve, kubeletMilliseconds, []).unref());
   const found = await Promise.all([
-    Promise.race([ofKubelet().catch(() => []), tooLate]),
+    ofKubelet().catch(() => []),
     // Distributions name the ConfigMap differently.
     kubectl(
       "get",
