@@ -12,7 +12,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { parse, stringify } from "yaml";
-import { project } from "../../lib/paths";
 import { attempt, run } from "../../lib/run";
 import { kubeconfig } from "../../local/kubeconfig";
 import { network } from "../../local/node/node";
@@ -20,7 +19,8 @@ import { cloudSettings } from "../../settings/read";
 import type { SettingsInput } from "../../settings/schema";
 import { type ApiServer, startApiServer } from "../support/api-server";
 import { installedPulumi, startBareCluster } from "../support/bare-cluster";
-import { eventually, kubectl, make, startJob } from "../support/cloud";
+import { kubectl, make, startJob } from "../support/cloud";
+import { exportCommit, withOpenIngress } from "../support/released";
 import { plainProject } from "../support/sandbox";
 
 /* A stack belongs to one cluster. The tests follow one state, which the last release writes first. */
@@ -45,15 +45,8 @@ let env: Record<string, string>;
 before(async () => {
   await startBareCluster(cloudSettings(settings), 1);
   other = await startApiServer(join(folder, "other"));
-  for (const [checkout, commit] of [
-    [old, released],
-    [current, "HEAD"],
-  ] as const) {
-    mkdirSync(checkout);
-    await run("sh", ["-c", 'git archive "$1" | tar -x -C "$2"', "sh", commit, checkout], { cwd: project });
-    for (const made of ["node_modules", "charts/vendor"])
-      symlinkSync(join(project, made), join(checkout, made));
-  }
+  await exportCommit(released, old);
+  await exportCommit("HEAD", current);
   const config = Object.entries(settings).map(([key, value]) => [`genestack:${key}`, value]);
   writeFileSync(stackFile, stringify({ config: Object.fromEntries(config) }));
   copyFileSync(kubeconfig, first);
@@ -67,18 +60,7 @@ before(async () => {
     GENESTACK_OVERLAY: "",
   };
   await run("pulumi", ["stack", "init", "aio"], { cwd: old, env });
-  // That release's backup Job fails where NetworkPolicies are enforced.
-  const allowAll = JSON.stringify({
-    apiVersion: "networking.k8s.io/v1",
-    kind: "NetworkPolicy",
-    metadata: { name: "allow-all", namespace: "openstack" },
-    spec: { podSelector: {}, ingress: [{}] },
-  });
-  await Promise.all([
-    succeeds(first, ["up", "--yes", "--skip-preview"], old),
-    eventually("the namespace", 290, () => run("kubectl", ["create", "--filename=-"], { input: allowAll })),
-  ]);
-  await kubectl("delete", "networkpolicy", "allow-all", "-n", "openstack");
+  await withOpenIngress(() => succeeds(first, ["up", "--yes", "--skip-preview"], old));
 });
 
 after(async () => {
