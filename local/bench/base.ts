@@ -34,9 +34,11 @@ export async function measureBase(figures: Figures): Promise<void> {
   console.log(`\n${drillTable(keptResults()).join("\n")}`);
 }
 
-/** What the local cluster needs of base, with the services named. */
-function overlayWith(services: string[]): string {
-  const { config } = parse(readFileSync(overlayFile, "utf8")) as { config: Record<string, unknown> };
+/** What the local cluster needs of base, with the services named, and more keys of other settings. */
+export function overlayWith(services: string[], settings: Record<string, object> = {}): string {
+  const { config } = parse(readFileSync(overlayFile, "utf8")) as { config: Record<string, object> };
+  for (const [key, values] of Object.entries(settings))
+    config[`genestack:${key}`] = { ...config[`genestack:${key}`], ...values };
   const folder = join(state, "bench");
   mkdirSync(folder, { recursive: true });
   const file = join(folder, "Pulumi.base.yaml");

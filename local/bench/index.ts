@@ -9,20 +9,22 @@ import { measureBackup } from "./backup";
 import { measureBase } from "./base";
 import { type Figures, timer } from "./figures";
 import { measureFirstStart } from "./first-start";
+import { measureScale } from "./scale";
 import { measureServices } from "./services";
 import { measureUpdates } from "./updates";
 
 /** What is measured on `aio` after its first start, in order. */
 const onCloud = { idle: measureIdle, updates: measureUpdates, backup: measureBackup };
-const parts = ["start", ...Object.keys(onCloud), "test"];
+const usualParts = ["start", ...Object.keys(onCloud), "test"];
+const parts = [...usualParts, "scale"];
 
 /**
  * Prints what the main jobs of a footprint take on this machine, on a cluster that starts from nothing.
  *
  * @param services further ones, of which it tells what they take instead
- * @param only parts of the benchmark of `aio`. Default: all.
+ * @param only parts of the benchmark of `aio`, or `scale`. Default: all but that.
  */
-export async function bench(stack: string, services: string[] = [], only = parts): Promise<void> {
+export async function bench(stack: string, services: string[] = [], only = usualParts): Promise<void> {
   for (const part of only)
     if (!parts.includes(part))
       throw new UserError(`unknown benchmark "${part}"${didYouMean(part, parts)}`, {
@@ -35,6 +37,7 @@ export async function bench(stack: string, services: string[] = [], only = parts
     if (services.length > 0) await withEmptyCluster(() => measureServices(figures, services));
     else if (stack === "base") await withEmptyCluster(() => measureBase(figures));
     else await measureAio(figures, only);
+    if (only.includes("scale")) await withEmptyCluster(() => measureScale(figures));
   } finally {
     console.log(`\n${machine}, load ${load} before`);
     for (const [what, figure] of figures) console.log(`${what.padEnd(56)}${figure}`);
@@ -42,7 +45,7 @@ export async function bench(stack: string, services: string[] = [], only = parts
 }
 
 async function measureAio(figures: Figures, only: string[]): Promise<void> {
-  if (only.some((part) => part !== "test"))
+  if (only.some((part) => part !== "test" && part !== "scale"))
     await withEmptyCluster(async () => {
       const env = await measureFirstStart(figures);
       for (const [part, measure] of Object.entries(onCloud))
