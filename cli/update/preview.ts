@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { UserError } from "../../lib/error";
 import type { RunOptions, RunResult } from "../../lib/run";
 import { errorsIn, previewEnvironment } from "../plan/preview";
@@ -61,14 +62,37 @@ function refuseChanges(pending: RunResult): void {
 
 const withoutRestore = (file: string): string => withSetting(file, restoreSetting, undefined);
 
+/** A step in `pulumi preview --json`. */
+interface Step {
+  op: string;
+  urn: string;
+  oldState?: { inputs?: object };
+  newState?: { inputs?: object };
+  /** By property path. */
+  detailedDiff?: Record<string, unknown> | null;
+}
+
 /** Its update changes no object. One is pending after a command that forced patches (apply.ts). */
 const isProvider = (urn: string): boolean => urn.includes("::pulumi:providers:");
 
+/**
+ * Labels and annotations do not raise an object's generation, by which the Kubernetes provider detects a stale cache. It can
+ * therefore record the object from before such an update, and plan that update again.
+ */
+function repeatsMetadata({ oldState, newState, detailedDiff }: Step): boolean {
+  const paths = Object.keys(detailedDiff ?? {});
+  return (
+    paths.length > 0 &&
+    paths.every((path) => /^metadata\.(labels|annotations)\b/.test(path)) &&
+    isDeepStrictEqual(oldState?.inputs, newState?.inputs)
+  );
+}
+
 function changesIn(json: string): string[] {
-  const { steps = [] } = JSON.parse(json) as { steps?: { op: string; urn: string }[] };
+  const { steps = [] } = JSON.parse(json) as { steps?: Step[] };
   return steps
     .filter(({ op }) => ["create", "update", "replace", "delete"].includes(op))
-    .filter(({ op, urn }) => !(op === "update" && isProvider(urn)))
+    .filter((step) => !(step.op === "update" && (isProvider(step.urn) || repeatsMetadata(step))))
     .map(({ op, urn }) => {
       const [, , type = "", name] = urn.split("::");
       return `${op} ${type.split(":").at(-1)} ${name}`;

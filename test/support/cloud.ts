@@ -1,6 +1,7 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { parse, stringify } from "yaml";
+import { parse } from "yaml";
+import { stackYaml } from "../../cli/update/stack-file";
 import { attempt, run, type RunResult } from "../../lib/run";
 import { type Overlay, project } from "./preview";
 import { stackFolder } from "./stack-copy";
@@ -83,7 +84,7 @@ export async function pulumi(args: string[], overlay: Overlay = {}, stack = "aio
   const config = join(folder, `Pulumi.${stack}.yaml`);
   cpSync(join(stackFolder, `Pulumi.${stack}.yaml`), config);
   const file = parse(readFileSync(config, "utf8")) as { config: Overlay };
-  writeFileSync(config, stringify({ ...file, config: { ...file.config, ...overlay } }));
+  writeFileSync(config, stackYaml({ ...file, config: { ...file.config, ...overlay } }));
   const all = [...args, "--stack", stack, "--config-file", config, "--non-interactive"];
   return attempt("pulumi", all, { cwd: project, timeout: 900 });
 }

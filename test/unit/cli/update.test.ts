@@ -93,6 +93,24 @@ test("Pending changes stop a restore, unless they are allowed or left by a faile
   assert.match((await restore()).out, /last update did not finish/);
 });
 
+test("A deployed label that the provider did not record is no pending change; a new label and drift are", async () => {
+  const labelled = { metadata: { labels: { "a/b": "true" } } };
+  const label = { 'metadata.labels["a/b"]': { kind: "add" } };
+  const pend = (deployed: object, detailedDiff: object | null) => {
+    const urn = "urn:pulumi:base::genestack::a:b:StatefulSet::cache";
+    const states = { oldState: { inputs: deployed }, newState: { inputs: labelled } };
+    give("preview", { steps: [{ op: "update", urn, ...states, detailedDiff }] });
+  };
+  pend({ metadata: {} }, label);
+  await assertRefused(/did not cause/);
+  pend(labelled, { ...label, "spec.replicas": { kind: "update" } });
+  await assertRefused(/did not cause/);
+  pend(labelled, null);
+  await assertRefused(/did not cause/);
+  pend(labelled, label);
+  assert.equal((await restore()).code, 0);
+});
+
 test("A failed preview leaves the stack file as it was, and no new stack", async () => {
   give("preview", { diagnostics: [{ severity: "error", message: "incorrect passphrase" }] });
   await assertRefused(/the preview failed: incorrect passphrase/);
