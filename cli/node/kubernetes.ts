@@ -1,6 +1,5 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import type { KubeObject } from "../../components/chart/object";
-import { UserError } from "../../lib/error";
+import { waiter } from "../../lib/wait";
 import { kubectl, list } from "../jobs";
 
 export const isReady = ({ metadata, status }: KubeObject): boolean =>
@@ -23,18 +22,7 @@ export async function agentPods(node: string): Promise<Record<string, KubeObject
   return Object.fromEntries(pods.filter(daemonSetOf).map((pod) => [daemonSetOf(pod)!, pod]));
 }
 
-/** @param pending names what has not happened yet */
-export async function waitFor(what: string, pending: () => Promise<string[]>, minutes = 10): Promise<void> {
-  const deadline = Date.now() + minutes * 60_000;
-  for (let left = await pending(); left.length > 0; left = await pending()) {
-    if (Date.now() > deadline)
-      throw new UserError(`waited ${minutes} minutes for ${what}`, {
-        why: left.join(", "),
-        remedy: "see docs/node-maintenance.md, and run the command again to continue",
-      });
-    await sleep(3000);
-  }
-}
+export const waitFor = waiter("see docs/node-maintenance.md, and run the command again to continue");
 
 /** @param daemonSets default: all that have a pod on the node */
 export const waitUntilReady = (node: string, daemonSets?: string[]): Promise<void> =>

@@ -1,6 +1,7 @@
 import { project } from "../../lib/paths";
 import { duration } from "../../lib/progress";
 import { run } from "../../lib/run";
+import { rootSql } from "../sql";
 import type { Figures } from "./figures";
 
 /** A gigabyte of text that is half as long when it is compressed, as ids are, for the table of that number. */
@@ -17,11 +18,7 @@ export async function measureBackup(figures: Figures, env: Record<string, string
     const said = await run("genestack", ["backup"], { cwd: project, env });
     figures.push([what, `${duration(start)}, ${/[\d.]+ MB/.exec(said)?.[0]}`]);
   };
-  const sql = (input: string) => {
-    const client = 'MYSQL_PWD="$MARIADB_ROOT_PASSWORD" exec mariadb --user=root';
-    const exec = ["exec", "-i", "-n", "openstack", "database-0", "-c", "mariadb", "--", "sh", "-c", client];
-    return run("kubectl", exec, { env, input });
-  };
+  const sql = (statement: string) => rootSql(statement, { env });
   await backup("genestack backup");
   let filled = 0;
   for (const gigabytes of [1, 10]) {

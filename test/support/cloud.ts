@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { parse } from "yaml";
 import { stackYaml } from "../../cli/update/stack-file";
 import { attempt, run, type RunResult } from "../../lib/run";
+import { rootSql } from "../../local/sql";
 import { type Overlay, project } from "./preview";
 import { stackFolder } from "./stack-copy";
 
@@ -71,11 +72,7 @@ export function mariadb(user: string, password: string, sql: string): Promise<Ru
 }
 
 /** Runs SQL as root. */
-export function sql(statement: string): Promise<string> {
-  const client = 'MYSQL_PWD="$MARIADB_ROOT_PASSWORD" exec mariadb --user=root --skip-column-names';
-  const exec = ["exec", "-i", "-n", namespace, "database-0", "-c", "mariadb", "--", "sh", "-c", client];
-  return run("kubectl", exec, { input: statement, timeout: 60 });
-}
+export const sql = (statement: string): Promise<string> => rootSql(statement, { timeout: 60 });
 
 /** A pulumi command, with settings beside those of the stack's file; the file itself stays as it is. */
 export async function pulumi(args: string[], overlay: Overlay = {}, stack = "aio"): Promise<RunResult> {

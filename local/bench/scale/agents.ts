@@ -1,10 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kubectl } from "../../../cli/jobs";
-import { waitFor } from "../../../cli/node/kubernetes";
 import type { KubeObject } from "../../../components/chart/object";
 import { python } from "../../../components/service/program";
-import { batchesOf } from "./hosts";
+import { batchesOf, waitFor } from "./hosts";
 import { computesUp } from "./load";
 
 /* kwok runs no containers. The simulated nodes' processes that connect to MariaDB and RabbitMQ run on the real nodes. */

@@ -1,11 +1,10 @@
 import { join } from "node:path";
 import { kubectl, list } from "../../../cli/jobs";
-import { waitFor } from "../../../cli/node/kubernetes";
 import { buildGo, goModule } from "../../../images/tools/go";
 import { run } from "../../../lib/run";
 import { prioritizeControlPlane } from "../../node/cgroups";
 import { pidOf, startProcess, stopProcess } from "../../node/process";
-import { batchesOf } from "./hosts";
+import { batchesOf, waitFor } from "./hosts";
 
 const program = { name: "kwok", module: "local/go/kwok", package: "sigs.k8s.io/kwok/cmd/kwok" };
 

@@ -2,18 +2,15 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { kubectl } from "../../../cli/jobs";
 import { podNames } from "../../../components/chart/stateful-set";
 import { run } from "../../../lib/run";
+import { rootSql } from "../../sql";
 import { type Figures, mib } from "../figures";
 
 /** A multiple of the intervals of nova-compute's frequent tasks. */
 const seconds = 120;
 
-const bash = (pod: string, script: string, input: string): Promise<string> =>
-  run("kubectl", ["exec", "-i", "-n", "openstack", pod, "--", "bash", "-c", script], { input });
-
 /** Returns the words of the result. */
 async function sql(pod: string, query: string): Promise<string[]> {
-  const client = 'MYSQL_PWD="$MARIADB_ROOT_PASSWORD" exec mariadb --user=root --skip-column-names';
-  return (await bash(pod, client, query)).match(/\S+/g) ?? [];
+  return (await rootSql(query, {}, pod)).match(/\S+/g) ?? [];
 }
 
 /** The simulated hosts that Nova lists as up. */
@@ -36,12 +33,11 @@ const total = (text: string, metric: string): number =>
   sum([...text.matchAll(new RegExp(`^${metric}(?:{.*})? (\\S+)$`, "gm"))].map(([, value]) => Number(value)));
 
 /** From inside the pod, which has no curl: NetworkPolicies admit only Prometheus. */
-const rabbitmqMetrics = (): Promise<string> =>
-  bash(
-    "queue-server-0",
-    "exec 3<>/dev/tcp/127.0.0.1/15692; cat >&3; cat <&3",
-    "GET /metrics HTTP/1.0\r\n\r\n",
-  );
+function rabbitmqMetrics(): Promise<string> {
+  const script = "exec 3<>/dev/tcp/127.0.0.1/15692; cat >&3; cat <&3";
+  const exec = ["exec", "-i", "-n", "openstack", "queue-server-0", "--", "bash", "-c", script];
+  return run("kubectl", exec, { input: "GET /metrics HTTP/1.0\r\n\r\n" });
+}
 
 const counters: Record<string, () => Promise<number>> = {
   "Kubernetes API requests": async () =>
