@@ -1,13 +1,17 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
+import { messageOf, UserError } from "../../lib/error";
 import type { KubeObject } from "./object";
+import { timeouts, WAIT_FOR } from "./wait";
 
 const execute = promisify(execFile);
 
+const awaitedTypes = ["kubernetes:apps/v1:Deployment", "kubernetes:apps/v1:StatefulSet"];
+
 /**
- * Has Pulumi wait for the pods of a changed StatefulSet. Its provider does not: what it reads right after the change is the
- * status of the pods before, which are all ready. Jobs for which all programs must be new would begin under the old ones.
+ * Makes Pulumi wait for rollouts. Right after a change, its provider can accept the status of the previous generation, whose pods
+ * are all ready: for Deployments still in 4.32, for StatefulSets before 4.26. Contract migrations would then run under old pods.
  * Once per program, on the component that all objects are children of.
  *
  * @param flags select kubectl's cluster. Default: the current context of KUBECONFIG.
@@ -16,15 +20,32 @@ export function awaitRollouts(
   flags: () => Promise<string[]> = async () => [],
 ): pulumi.ResourceTransformation {
   const hook = new pulumi.ResourceHook("pods-are-replaced", async ({ newInputs }) => {
-    const { metadata, spec } = newInputs as KubeObject;
-    // Others are replaced by hand.
-    if (spec.updateStrategy?.type === "OnDelete") return;
-    const which = [`statefulset/${metadata.name}`, `--namespace=${metadata.namespace}`];
-    await execute("kubectl", [...(await flags()), "rollout", "status", ...which, "--timeout=20m"]);
+    const workload = newInputs as KubeObject;
+    if (isAwaited(workload)) await awaitRollout(workload, await flags());
   });
   return ({ type, props, opts }) => {
-    if (type !== "kubernetes:apps/v1:StatefulSet") return undefined;
+    if (!awaitedTypes.includes(type)) return undefined;
     const afterUpdate = [...(opts.hooks?.afterUpdate ?? []), hook];
     return { props, opts: { ...opts, hooks: { ...opts.hooks, afterUpdate } } };
   };
+}
+
+/** False if the pods are replaced by hand, or if an annotation overrides the provider's wait. */
+function isAwaited({ metadata: { annotations = {} }, spec }: KubeObject): boolean {
+  const isManual = spec.paused || spec.updateStrategy?.type === "OnDelete";
+  return !isManual && annotations["pulumi.com/skipAwait"] !== "true" && !annotations[WAIT_FOR];
+}
+
+async function awaitRollout(workload: KubeObject, flags: string[]): Promise<void> {
+  const name = `${workload.kind.toLowerCase()}/${workload.metadata.name}`;
+  const status = ["rollout", "status", name, `--namespace=${workload.metadata.namespace}`];
+  try {
+    await execute("kubectl", [...flags, ...status, `--timeout=${timeouts(workload)!.update}`]);
+  } catch (error) {
+    throw new UserError(`the rollout of ${name} did not finish`, {
+      why: (error as { stderr?: string }).stderr?.trim() || messageOf(error),
+      // Pulumi has recorded the change, and does not run the hook again.
+      remedy: `read its pods' events and logs. Correct the settings, or wait for \`kubectl ${status.join(" ")}\`, before you update again`,
+    });
+  }
 }

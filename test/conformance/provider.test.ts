@@ -22,7 +22,7 @@ after(() => kubectl("delete", "namespace", namespace, "--wait=false"));
 const program = `
   import * as kubernetes from "@pulumi/kubernetes";
   import { readFileSync } from "node:fs";
-  import { HelmChart, registerObject } from "./components/chart";
+  import { awaitRollouts, HelmChart, registerObject } from "./components/chart";
   import { filledSecret } from "./components/service/filled-secret";
 
   const provider = new kubernetes.Provider("cluster", {
@@ -33,11 +33,13 @@ const program = `
   });
   class All extends pulumi.ComponentResource {
     constructor() {
-      super("test:index:All", "all", {}, { providers: [provider] });
+      super("test:index:All", "all", {}, { providers: [provider], transformations: [awaitRollouts()] });
       const { objects = [], filled, chart } = JSON.parse(readFileSync("objects.json", "utf8"));
-      for (const { retain, timeout, ...object } of objects)
-        registerObject(object.metadata.name, object, {
+      let previous: pulumi.Resource | undefined;
+      for (const { retain, timeout, afterPrevious, ...object } of objects)
+        previous = registerObject(object.metadata.name, object, {
           parent: this,
+          dependsOn: afterPrevious ? previous : undefined,
           retainOnDelete: retain,
           ...(timeout ? { customTimeouts: { create: timeout, update: timeout } } : {}),
         });
@@ -107,15 +109,15 @@ const podSpec = (script: string, more = {}) => ({
   containers: [{ name: "it", image, command: ["sh", "-c", script], ...more }],
 });
 
-const deployment = (script: string) => ({
+const deployment = (script: string, name = "app") => ({
   apiVersion: "apps/v1",
   kind: "Deployment",
-  metadata: { name: "app", namespace },
+  metadata: { name, namespace },
   timeout: "30s",
   spec: {
-    selector: { matchLabels: { app: "app" } },
+    selector: { matchLabels: { app: name } },
     template: {
-      metadata: { labels: { app: "app" } },
+      metadata: { labels: { app: name } },
       spec: podSpec(script, { readinessProbe: { exec: { command: ["test", "-e", "/tmp/ready"] } } }),
     },
   },
@@ -129,6 +131,30 @@ test("An update ends when the new pods are ready and the old ones are no longer 
       assert.equal(status.observedGeneration, metadata.generation);
       assert.deepEqual([status.updatedReplicas, status.readyReplicas], [1, 1], `round ${round}`);
     }
+  }));
+
+// Several, because the provider misses only some rollouts, and never the first one of an update.
+test("What depends on a Deployment changes only after its rollout", () =>
+  onCluster(async ({ up }) => {
+    const names = [..."abcdefgh"];
+    const chain = (round: number) =>
+      names.map((name) => ({
+        ...deployment(`sleep 2; touch /tmp/ready; exec sleep 100${round}`, name),
+        timeout: "2m",
+        afterPrevious: round > 1,
+      }));
+    await up({ objects: chain(1) });
+    await up({ objects: chain(2) });
+    const { items } = await kubectlJson("get", "pods", "-n", namespace, "-l", `app in (${names})`);
+    const times = items
+      .filter(({ spec }: any) => spec.containers[0].command[2].endsWith("1002"))
+      .flatMap(({ metadata, status }: any) => [
+        metadata.creationTimestamp,
+        status.conditions.find(({ type, status }: any) => type === "Ready" && status === "True")
+          ?.lastTransitionTime,
+      ]);
+    assert.equal(times.filter(Boolean).length, 2 * names.length, "a new pod is not ready");
+    assert.deepEqual(times, [...times].sort());
   }));
 
 test("Pods that do not become ready fail the update, which names them; the next one mends them", () =>

@@ -10,44 +10,65 @@ import { awaitRollouts } from "../../../components/chart";
 const { PATH } = process.env;
 let folder: string;
 let asked: string;
+let transform: pulumi.ResourceTransformation;
 
-before(() => {
+before(async () => {
   folder = mkdtempSync(join(tmpdir(), "genestack-rollout-"));
   asked = join(folder, "asked");
-  writeFileSync(join(folder, "kubectl"), `#!/bin/sh\necho "$@" >${asked}\n`);
+  writeFileSync(
+    join(folder, "kubectl"),
+    `#!/bin/sh\necho "$@" >${asked}\ncase $3 in */stuck) echo timed out >&2; exit 1; esac\n`,
+  );
   chmodSync(join(folder, "kubectl"), 0o755);
   process.env.PATH = `${folder}:${PATH}`;
+  // They know nothing of hooks.
+  const { MockMonitor } = mocks as any;
+  MockMonitor.prototype.registerResourceHook = (_: unknown, done: (error: null, reply: object) => void) =>
+    done(null, {});
+  await pulumi.runtime.setMocks({ newResource: ({ name }) => ({ id: name, state: {} }), call: () => ({}) });
+  transform = awaitRollouts();
 });
 after(() => {
   process.env.PATH = PATH;
   rmSync(folder, { recursive: true });
 });
 
-test("An update waits until the pods of a StatefulSet are replaced, unless that is done by hand", async () => {
-  // They know nothing of hooks.
-  const { MockMonitor } = mocks as any;
-  MockMonitor.prototype.registerResourceHook = (_: unknown, done: (error: null, reply: object) => void) =>
-    done(null, {});
-  await pulumi.runtime.setMocks({ newResource: ({ name }) => ({ id: name, state: {} }), call: () => ({}) });
-  const transform = awaitRollouts();
-  const hooksOf = (type: string) => {
-    const given = { type, name: "it", props: {}, opts: {} } as pulumi.ResourceTransformationArgs;
-    return transform(given)?.opts.hooks?.afterUpdate as pulumi.ResourceHook[] | undefined;
+/** Runs the hooks of an updated workload, and returns kubectl's arguments if it was called. */
+async function update(kind: string, spec = {}, metadata = {}) {
+  rmSync(asked, { force: true });
+  const given = { type: `kubernetes:apps/v1:${kind}`, props: {}, opts: {} };
+  const hooks = transform(given as pulumi.ResourceTransformationArgs)?.opts.hooks?.afterUpdate ?? [];
+  const newInputs = {
+    apiVersion: "apps/v1",
+    kind,
+    metadata: { name: "it", namespace: "ns", ...metadata },
+    spec,
   };
-  assert.equal(hooksOf("kubernetes:apps/v1:Deployment"), undefined);
-  const [hook] = hooksOf("kubernetes:apps/v1:StatefulSet")!;
-  const updated = (strategy: string) =>
-    hook!.callback({
-      newInputs: {
-        metadata: { name: "nova-conductor", namespace: "openstack" },
-        spec: { updateStrategy: { type: strategy } },
-      },
-    } as unknown as pulumi.ResourceHookArgs);
-  await updated("OnDelete");
-  assert.ok(!existsSync(asked));
-  await updated("RollingUpdate");
-  assert.match(
-    readFileSync(asked, "utf8"),
-    /^rollout status statefulset\/nova-conductor --namespace=openstack/,
-  );
+  for (const hook of hooks as pulumi.ResourceHook[])
+    await hook.callback({ newInputs } as unknown as pulumi.ResourceHookArgs);
+  return existsSync(asked) ? readFileSync(asked, "utf8").trim() : undefined;
+}
+
+test("An update waits for the rollouts of Deployments and StatefulSets", async () => {
+  assert.equal(await update("Deployment"), "rollout status deployment/it --namespace=ns --timeout=15m");
+  assert.equal(await update("StatefulSet"), "rollout status statefulset/it --namespace=ns --timeout=20m");
+  assert.equal(await update("DaemonSet"), undefined);
 });
+
+test("The wait includes a long grace period", async () => {
+  const template = { spec: { terminationGracePeriodSeconds: 3600 } };
+  assert.match((await update("StatefulSet", { template }))!, /--timeout=79m$/);
+});
+
+test("Manual rollouts, and those with a wait of their own, are not awaited", async () => {
+  assert.equal(await update("StatefulSet", { updateStrategy: { type: "OnDelete" } }), undefined);
+  assert.equal(await update("Deployment", { paused: true }), undefined);
+  for (const annotations of [{ "pulumi.com/skipAwait": "true" }, { "pulumi.com/waitFor": "condition=A" }])
+    assert.equal(await update("Deployment", {}, { annotations }), undefined);
+});
+
+test("A rollout that fails is named, with its cause and the fix", () =>
+  assert.rejects(
+    update("Deployment", {}, { name: "stuck" }),
+    /deployment\/stuck did not finish: timed out\n.*fix: .*kubectl rollout status deployment\/stuck/,
+  ));
