@@ -18,7 +18,7 @@ export function addNodeCommands(program: CliCommand): void {
       .option("--dry-run", "Only show the plan. Exits with 1 if something blocks it")
       .yesOption()
       .jsonOption()
-      .runs(async () => (await import("../node"))[name]);
+      .runs(async () => (await import("../nodes"))[name]);
 
   subcommand(
     "drain",

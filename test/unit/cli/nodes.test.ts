@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { NodeState } from "../../../cli/node/inspect";
-import { planLabels } from "../../../cli/node/labels";
-import { drainPlan, removePlan, undrainPlan } from "../../../cli/node/plans";
+import type { NodeState } from "../../../cli/nodes/inspect";
+import { planLabels } from "../../../cli/nodes/labels";
+import { drainPlan, removePlan, undrainPlan } from "../../../cli/nodes/plans";
 import { run } from "./run";
 import { calls, useStubs } from "./stubs";
 
