@@ -153,8 +153,35 @@ const controllerValues = (name: string, args: EnvoyGatewayArgs): Values => ({
  */
 const deregistrationDelay = "30s";
 
+/** The default format logs query strings, which hold console tokens and the signatures of Heat's and S3 URLs. */
+const accessLog = {
+  format: {
+    type: "JSON",
+    json: {
+      start_time: "%START_TIME%",
+      downstream_remote_address: "%DOWNSTREAM_REMOTE_ADDRESS%",
+      "x-forwarded-for": "%REQ(X-FORWARDED-FOR)%",
+      "user-agent": "%REQ(USER-AGENT)%",
+      method: "%REQ(:METHOD)%",
+      ":authority": "%REQ(:AUTHORITY)%",
+      "x-envoy-origin-path": "%PATH(NQ:ORIG_OR_PATH)%",
+      response_code: "%RESPONSE_CODE%",
+      response_code_details: "%RESPONSE_CODE_DETAILS%",
+      response_flags: "%RESPONSE_FLAGS%",
+      bytes_received: "%BYTES_RECEIVED%",
+      bytes_sent: "%BYTES_SENT%",
+      duration: "%DURATION%",
+      upstream_host: "%UPSTREAM_HOST%",
+      upstream_transport_failure_reason: "%UPSTREAM_TRANSPORT_FAILURE_REASON%",
+      "x-openstack-request-id": "%RESP(X-OPENSTACK-REQUEST-ID)%",
+    },
+  },
+  sinks: [{ type: "File", file: { path: "/dev/stdout" } }],
+};
+
 /** https://gateway.envoyproxy.io/docs/api/extension_types/#envoyproxyspec */
 const proxies = (args: EnvoyGatewayArgs): Values => ({
+  telemetry: { accessLog: { settings: [accessLog] } },
   shutdown: { healthCheckFailureDelay: deregistrationDelay, minDrainDuration: deregistrationDelay },
   provider: {
     type: "Kubernetes",

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { createHmac, randomUUID } from "node:crypto";
 import { after, before, test } from "node:test";
 import { endpoints, eventually, kubectl, kubectlJson, namespace, secret } from "../support/cloud";
+import { assertNotLogged } from "../support/logs";
 import { type Request, type Response, send, signedQuery } from "../support/requests";
 
 /* Ordinary requests to every entry of the service catalog, through the gateway. */
@@ -306,11 +307,12 @@ for (const [type, { read }] of Object.entries(cases)) {
   });
 }
 
-test("The CloudFormation API serves a signed request, and refuses a wrong signature", async () => {
+test("The CloudFormation API serves a signed request, refuses a wrong signature, and logs neither", async () => {
   const url = `${member.catalog.cloudformation}/`;
   const list = (key: typeof ec2) => send(`${url}?${signedQuery("GET", url, { Action: "ListStacks" }, key)}`);
   assert.match(successful(await list(ec2)).text, /ListStacksResult/);
   assert.equal((await list({ ...ec2, secret: "wrong" })).status, 403);
+  await assertNotLogged("Signature=", new RegExp(`${new URL(url).host}.*"response_code":403`), "cfn");
 });
 
 function signedCredentials() {

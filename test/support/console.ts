@@ -5,11 +5,12 @@ import { get } from "node:https";
 import { authorityFile } from "../../local/authorities";
 import { openstack } from "./cloud";
 
-/** Opens an instance's console as noVNC does, and resolves once QEMU has sent the screen's name: RFC 6143, section 7.3. */
-export async function openConsole(instance: string): Promise<void> {
+/** Opens an instance's console as noVNC does, and returns its token once QEMU has sent the screen's name: RFC 6143, section 7.3. */
+export async function openConsole(instance: string): Promise<string> {
   const page = new URL((await openstack("console", "url", "show", instance)).url);
   const signal = AbortSignal.timeout(60_000);
-  const request = get(`${page.origin}/${page.searchParams.get("path")}`, {
+  const url = new URL(`${page.origin}/${page.searchParams.get("path")}`);
+  const request = get(url, {
     ca: readFileSync(authorityFile),
     headers: {
       connection: "Upgrade",
@@ -24,7 +25,7 @@ export async function openConsole(instance: string): Promise<void> {
   const replies = ["RFB 003.008\n", "\x01", "\x01"];
   try {
     for await (const [data] of on(socket, "data", { signal })) {
-      if (data.includes("QEMU (instance-")) return;
+      if (data.includes("QEMU (instance-")) break;
       const reply = replies.shift();
       // A binary frame, masked with zeros.
       if (reply) socket.write(Buffer.from([0x82, 0x80 | reply.length, 0, 0, 0, 0, ...Buffer.from(reply)]));
@@ -32,4 +33,5 @@ export async function openConsole(instance: string): Promise<void> {
   } finally {
     socket.destroy();
   }
+  return url.searchParams.get("token")!;
 }

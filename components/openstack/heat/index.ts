@@ -114,13 +114,18 @@ export function heat({
     workloads: {
       // The engine does the work while they wait: with more threads, each request only waits longer for it.
       api: wsgi(api, { port: endpoints.api.port, threads: 2, health: "/healthcheck", databases: [] }),
-      cfn: wsgi(cfn, {
-        port: endpoints.cfn.port,
-        threads: 2,
-        health: "/healthcheck",
-        databases: [],
-        ...signatures,
-      }),
+      cfn: wsgi(
+        cfn,
+        {
+          port: endpoints.cfn.port,
+          threads: 2,
+          health: "/healthcheck",
+          databases: [],
+          ...signatures,
+        },
+        // uWSGI would log the signatures in query strings. Heat and the gateway log each request's path.
+        ["--disable-logging"],
+      ),
       engine: consumer([`${environment}/bin/heat-engine`], {
         // Which types of resources users may have.
         enforces: "all",

@@ -323,7 +323,15 @@ function novncproxy({ env = [], volumes }: Pick<Workload, "env" | "volumes">): W
     health: `/${novnc.page}`,
     databases: ["nova"],
     usesKeystone: false,
-    env: [...env, { name: environmentName("cache", "enabled"), value: "false" }],
+    env: [
+      ...env,
+      { name: environmentName("cache", "enabled"), value: "false" },
+      // At INFO, websockify logs each URL with its token. The option replaces oslo.log's whole list.
+      {
+        name: environmentName("DEFAULT", "default_log_levels"),
+        value: "nova.console.websocketproxy=WARN,amqp=WARN,sqlalchemy=WARN,stevedore=WARN",
+      },
+    ],
     volumes,
     stateless: true,
     dependsOn: ["StatefulSet/conductor"],

@@ -378,6 +378,32 @@ data:
       shutdown:
         healthCheckFailureDelay: 30s
         minDrainDuration: 30s
+      telemetry:
+        accessLog:
+          settings:
+          - format:
+              json:
+                :authority: '%REQ(:AUTHORITY)%'
+                bytes_received: '%BYTES_RECEIVED%'
+                bytes_sent: '%BYTES_SENT%'
+                downstream_remote_address: '%DOWNSTREAM_REMOTE_ADDRESS%'
+                duration: '%DURATION%'
+                method: '%REQ(:METHOD)%'
+                response_code: '%RESPONSE_CODE%'
+                response_code_details: '%RESPONSE_CODE_DETAILS%'
+                response_flags: '%RESPONSE_FLAGS%'
+                start_time: '%START_TIME%'
+                upstream_host: '%UPSTREAM_HOST%'
+                upstream_transport_failure_reason: '%UPSTREAM_TRANSPORT_FAILURE_REASON%'
+                user-agent: '%REQ(USER-AGENT)%'
+                x-envoy-origin-path: '%PATH(NQ:ORIG_OR_PATH)%'
+                x-forwarded-for: '%REQ(X-FORWARDED-FOR)%'
+                x-openstack-request-id: '%RESP(X-OPENSTACK-REQUEST-ID)%'
+              type: JSON
+            sinks:
+            - file:
+                path: /dev/stdout
+              type: File
     extensionApis: {}
     gateway:
       controllerName: gateway.envoyproxy.io/genestack

@@ -306,6 +306,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --disable-logging
           env:
             - name: QUEUE_PASSWORD
               valueFrom:

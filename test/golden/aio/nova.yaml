@@ -1481,6 +1481,8 @@ spec:
               value: /console-certificates/vnc-ca.crt
             - name: OS_CACHE__ENABLED
               value: "false"
+            - name: OS_DEFAULT__DEFAULT_LOG_LEVELS
+              value: nova.console.websocketproxy=WARN,amqp=WARN,sqlalchemy=WARN,stevedore=WARN
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           lifecycle:

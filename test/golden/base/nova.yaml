@@ -1555,6 +1555,8 @@ spec:
               value: /console-certificates/vnc-ca.crt
             - name: OS_CACHE__ENABLED
               value: "false"
+            - name: OS_DEFAULT__DEFAULT_LOG_LEVELS
+              value: nova.console.websocketproxy=WARN,amqp=WARN,sqlalchemy=WARN,stevedore=WARN
           image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           lifecycle:

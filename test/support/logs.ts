@@ -1,0 +1,20 @@
+import assert from "node:assert/strict";
+import { eventually, kubectl, kubectlJson } from "./cloud";
+
+async function logsOf(selector: string): Promise<string> {
+  const { items } = await kubectlJson("get", "pods", "-A", "-l", selector);
+  const logs = items.map(({ metadata }: any) =>
+    kubectl("logs", "-n", metadata.namespace, metadata.name, "--all-containers", "--since=10m"),
+  );
+  assert.notEqual(logs.length, 0, selector);
+  return (await Promise.all(logs)).join("\n");
+}
+
+/** Waits until the gateway has logged a request, then asserts that neither it nor the component behind it logged `secret`. */
+export async function assertNotLogged(secret: string, request: RegExp, component: string): Promise<void> {
+  const gateway = "app.kubernetes.io/name=envoy";
+  // Envoy flushes its access log every 10 s.
+  await eventually("the gateway logs the request", 40, async () => request.test(await logsOf(gateway)));
+  for (const selector of [gateway, `app.kubernetes.io/component=${component}`])
+    assert.ok(!(await logsOf(selector)).includes(secret), `${selector} logs the secret`);
+}
