@@ -19,6 +19,9 @@ export function volumeMonitor({ namespace, database }: MonitoringArgs): KubeObje
   const namespaces = [database.namespace, namespace];
   const endpoint = {
     scheme: "https",
+    // A kubelet measures its volumes once a minute, and its metrics are slow to render on a busy node.
+    interval: "30s",
+    scrapeTimeout: "30s",
     // By default kubelets sign their own certificates.
     tlsConfig: { insecureSkipVerify: true },
     honorLabels: true,

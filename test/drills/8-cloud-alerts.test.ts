@@ -22,26 +22,29 @@ before(async () => {
 
 after(() => receiver?.stop());
 
-test("Each alert is delivered within three minutes of its fault, and ends with it", async () => {
-  const repairs: (() => unknown)[] = [];
-  const results = await Promise.allSettled(
-    Object.entries(cloudFaults).map(([alert, fault]) =>
-      receiver.expect([alert], async () => repairs.push(await fault(api)), 180),
-    ),
-  );
-  const { services } = await api("compute", "GET /os-services?binary=nova-compute");
-  const reported = await query('max by (host) (openstack_service_up{binary="nova-compute"}) == 0');
-  for (const repair of repairs) await repair();
-  assert.deepEqual(
-    results.filter(({ status }) => status === "rejected"),
-    [],
-  );
-  assert.deepEqual(
-    reported.map(({ metric }) => metric.host),
-    services.filter(({ state }: any) => state === "down").map(({ host }: any) => host),
-  );
-  await untilSilent();
-});
+// In two groups: ten faults at once saturate two cores.
+const faults = Object.entries(cloudFaults);
+for (const group of [faults.slice(0, 5), faults.slice(5)])
+  test(`${group.map(([alert]) => alert).join(", ")}: each is delivered within three minutes, and ends with its fault`, async () => {
+    const repairs: (() => unknown)[] = [];
+    const results = await Promise.allSettled(
+      group.map(([alert, fault]) =>
+        receiver.expect([alert], async () => repairs.push(await fault(api)), 180),
+      ),
+    );
+    const { services } = await api("compute", "GET /os-services?binary=nova-compute");
+    const reported = await query('max by (host) (openstack_service_up{binary="nova-compute"}) == 0');
+    for (const repair of repairs) await repair();
+    assert.deepEqual(
+      results.filter(({ status }) => status === "rejected"),
+      [],
+    );
+    assert.deepEqual(
+      reported.map(({ metric }) => metric.host),
+      services.filter(({ state }: any) => state === "down").map(({ host }: any) => host),
+    );
+    await untilSilent();
+  });
 
 test("The exporters' account can read only its columns, and write nothing", async () => {
   const { password } = await secret("monitoring-database");
@@ -74,6 +77,8 @@ test("Logs are JSON with request IDs, and hold no token or password", async () =
       "-l",
       `app.kubernetes.io/name=${service}`,
       "--tail=2000",
+      // A CronJob's pod may be starting.
+      "--ignore-errors",
     );
     const records = logs.match(/^\{"message".*/gm)!.map((line) => JSON.parse(line));
     assert.ok(
