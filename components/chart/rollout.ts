@@ -23,11 +23,31 @@ export function awaitRollouts(
     const workload = newInputs as KubeObject;
     if (isAwaited(workload)) await awaitRollout(workload, await flags());
   });
+  // Pulumi records a change before that hook runs, so an update that is repeated after a failure or a kill skips it.
+  const guard = new pulumi.ResourceHook("rollouts-are-complete", async ({ newInputs }) => {
+    for (const deployment of await deploymentsOf(newInputs as KubeObject, await flags()))
+      await awaitRollout(deployment, await flags());
+  });
   return ({ type, props, opts }) => {
+    if (isContractMigration(props)) {
+      const beforeCreate = [...(opts.hooks?.beforeCreate ?? []), guard];
+      return { props, opts: { ...opts, hooks: { ...opts.hooks, beforeCreate } } };
+    }
     if (!awaitedTypes.includes(type)) return undefined;
     const afterUpdate = [...(opts.hooks?.afterUpdate ?? []), hook];
     return { props, opts: { ...opts, hooks: { ...opts.hooks, afterUpdate } } };
   };
+}
+
+const isContractMigration = ({ kind, metadata }: Partial<KubeObject>): boolean =>
+  kind === "Job" && metadata?.labels?.["app.kubernetes.io/component"] === "db-contract";
+
+/** The Deployments of a Job's service, as the cluster has them. */
+async function deploymentsOf({ metadata }: KubeObject, flags: string[]): Promise<KubeObject[]> {
+  const label = "app.kubernetes.io/instance";
+  const scope = [`--namespace=${metadata.namespace}`, `--selector=${label}=${metadata.labels![label]}`];
+  const { stdout } = await execute("kubectl", [...flags, "get", "deployments", ...scope, "--output=json"]);
+  return (JSON.parse(stdout) as { items: KubeObject[] }).items;
 }
 
 /** False if the pods are replaced by hand, or if an annotation overrides the provider's wait. */
@@ -44,7 +64,6 @@ async function awaitRollout(workload: KubeObject, flags: string[]): Promise<void
   } catch (error) {
     throw new UserError(`the rollout of ${name} did not finish`, {
       why: (error as { stderr?: string }).stderr?.trim() || messageOf(error),
-      // Pulumi has recorded the change, and does not run the hook again.
       remedy: `read its pods' events and logs. Correct the settings, or wait for \`kubectl ${status.join(" ")}\`, before you update again`,
     });
   }

@@ -157,6 +157,37 @@ test("What depends on a Deployment changes only after its rollout", () =>
     assert.deepEqual(times, [...times].sort());
   }));
 
+test("A contract migration waits for a rollout that an earlier update left unfinished", () =>
+  onCluster(async ({ up, fails }) => {
+    const labels = { "app.kubernetes.io/instance": "stuck" };
+    const api = (script: string) => {
+      const { metadata, spec, ...rest } = deployment(script, "stuck");
+      return {
+        ...rest,
+        metadata: { ...metadata, labels, annotations: { "pulumi.com/skipAwait": "true" } },
+        spec: { ...spec, progressDeadlineSeconds: 20 },
+      };
+    };
+    const job = {
+      apiVersion: "batch/v1",
+      kind: "Job",
+      metadata: {
+        name: "contract",
+        namespace,
+        labels: { ...labels, "app.kubernetes.io/component": "db-contract" },
+      },
+      afterPrevious: true,
+      spec: { template: { spec: { restartPolicy: "Never", ...podSpec("true") } } },
+    };
+    const created = () => kubectl("get", "job/contract", "-n", namespace, "--ignore-not-found", "-o=name");
+    const unready = api("exec sleep infinity");
+    await up({ objects: [unready] });
+    assert.match(await fails({ objects: [unready, job] }), /rollout of deployment\/stuck did not finish/);
+    assert.equal(await created(), "");
+    await up({ objects: [api("touch /tmp/ready; exec sleep infinity"), job] });
+    assert.notEqual(await created(), "");
+  }));
+
 test("Pods that do not become ready fail the update, which names them; the next one mends them", () =>
   onCluster(async ({ up, fails }) => {
     const said = await fails({ objects: [deployment("echo no such file; exit 3")] });
