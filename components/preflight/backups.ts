@@ -9,11 +9,11 @@ export function checkBackups({ backupKeys }: Pick<Cluster, "backupKeys">, { back
   const missing = keys.filter((key) => !backupKeys.includes(key));
   if (backup.target?.type !== "s3" || missing.length === 0) return [];
   const { secret } = backup.target;
-  const literals = keys.map((key) => `--from-literal=${key}=...`).join(" ");
+  const lines = keys.map((key) => `${key}=...`).join(", ");
   return [
     {
       what: `backups need ${missing.join(" and ")} in the Secret openstack/${secret}`,
-      remedy: `kubectl create secret generic ${secret} -n openstack ${literals}`,
+      remedy: `kubectl create secret generic ${secret} -n openstack --from-env-file=FILE, with the lines ${lines}`,
       blocks: "every update",
     },
   ];
