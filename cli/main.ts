@@ -1,3 +1,4 @@
+import { ignoreBrokenPipes } from "../lib/broken-pipe";
 import { messageOf, UserError } from "../lib/error";
 import { exitCodes, Interrupted, UsageError } from "./command";
 import { createProgram } from "./commands";
@@ -16,9 +17,5 @@ export async function main(program: CliCommand): Promise<void> {
   }
 }
 
-// The reader of a pipe may go, as `head` does.
-process.stdout.on("error", (error: NodeJS.ErrnoException) => {
-  if (error.code !== "EPIPE") throw error;
-  process.exit();
-});
+ignoreBrokenPipes();
 if (require.main === module) void main(createProgram());

@@ -1,4 +1,5 @@
 import { parseArgs } from "node:util";
+import { ignoreBrokenPipes } from "../lib/broken-pipe";
 import { explainFullDisk } from "../lib/cache";
 import { messageOf, UserError } from "../lib/error";
 import { didYouMean } from "../lib/nearest";
@@ -110,5 +111,6 @@ function interrupt(): void {
   console.log("\n  interrupted: waiting for running steps to finish; interrupt again to stop immediately");
 }
 
+ignoreBrokenPipes();
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, interrupt);
 main(process.argv.slice(2)).catch(report);
