@@ -28,6 +28,9 @@ export interface Change {
 
 const moveSetting = "genestack:moveToCluster";
 
+/** A lost SSH connection must not end this process: Pulumi would die of SIGPIPE, with its lock held and operations pending. */
+const ignoreHangup = (): void => undefined;
+
 /** Previews, asks and runs `pulumi up`. Unless the update begins, everything stays as it was. Returns false if declined. */
 export const applyChange = (target: Target, change: Change, { yes, json }: UpdateOptions): Promise<boolean> =>
   interruptible(async (signal) => {
@@ -53,6 +56,7 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
       change.review?.(preview);
       if (!yes && !(await confirmChange(change.verb, target, signal))) return false;
 
+      process.on("SIGHUP", ignoreHangup);
       const revert = await change.prepare?.();
       if (revert) undo.push(revert);
       signal.throwIfAborted();
@@ -67,6 +71,7 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
       return true;
     } finally {
       for (const step of undo) await step();
+      process.off("SIGHUP", ignoreHangup);
     }
   });
 

@@ -6,6 +6,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { withSetting } from "../../../cli/update/stack-file";
 import { project } from "../../../lib/paths";
+import { processId } from "../../../lib/process-id";
+import { eventually } from "../../support/cloud";
 import { run } from "./run";
 import { calls, config, folder, give, settings, stackFile, update, useStubs, writeStack } from "./stubs";
 
@@ -138,6 +140,21 @@ test("Ctrl-C reaches Pulumi, which is awaited", { timeout: 60_000 }, async () =>
   assert.deepEqual(await once(child, "close"), [130, null]);
   assert.match(calls(), /^saved$/m);
   assert.match(stderr, /was interrupted[^]*fix: pulumi up --stack base/);
+});
+
+test("An update finishes after its terminal is lost", { timeout: 90_000 }, async () => {
+  give(
+    "up",
+    "echo $PPID >pid; echo pulumi:pulumi:Stack; for step in 1 2 3; do sleep 1; echo $step; done; echo saved >>calls",
+  );
+  const command = `exec '${genestack}' restore latest --yes`;
+  const terminal = spawn("script", ["--quiet", "--command", command, "/dev/null"]);
+  terminal.stdout.on("data", (chunk) => String(chunk).includes("pulumi:Stack") && terminal.kill("SIGKILL"));
+  assert.deepEqual(await once(terminal, "close"), [null, "SIGKILL"]);
+  const pid = Number(readFileSync(join(folder, "pid"), "utf8"));
+  await eventually("the command ends", 60, async () => !processId(pid));
+  assert.match(calls(), /^saved$/m);
+  assert.ok(settings()["genestack:restore"]);
 });
 
 /** Runs a restore on a terminal, and types each answer at its prompt. */
