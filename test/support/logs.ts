@@ -2,7 +2,9 @@ import assert from "node:assert/strict";
 import { eventually, kubectl, kubectlJson } from "./cloud";
 
 async function logsOf(selector: string): Promise<string> {
-  const { items } = await kubectlJson("get", "pods", "-A", "-l", selector);
+  // A pod that the autoscaler has just added has no log yet.
+  const started = "--field-selector=status.phase!=Pending";
+  const { items } = await kubectlJson("get", "pods", "-A", "-l", selector, started);
   const logs = items.map(({ metadata }: any) =>
     kubectl("logs", "-n", metadata.namespace, metadata.name, "--all-containers", "--since=10m"),
   );
