@@ -1,7 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { Cloud } from "./components/cloud";
+import { installStructDecoder } from "./lib/struct-decoder";
 import { overlaid, overlayOf } from "./settings/overlay";
 import { readSettings } from "./settings/read";
+
+installStructDecoder();
 
 const overlay = overlayOf(pulumi.getStack());
 if (overlay) pulumi.log.info(`applying the overlay ${overlay} to the stack's settings`);
