@@ -1,7 +1,7 @@
 import type { KubeObject } from "../components/chart/object";
-import { kubectlWith } from "../components/cluster/kubectl";
 import type { Probe } from "../components/service/definition";
 import { UserError } from "../lib/error";
+import { kubectlWith } from "../lib/kubectl";
 import { apiPorts } from "../releases/services";
 import { services } from "../settings/services";
 import { kubectl, list } from "./jobs";

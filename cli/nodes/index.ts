@@ -1,5 +1,5 @@
-import { kubectlWith } from "../../components/cluster/kubectl";
 import { UserError } from "../../lib/error";
+import { kubectlWith } from "../../lib/kubectl";
 import { exitCodes, type JsonOption, parseTimeout, UsageError } from "../command";
 import { printJson, withLogOnStderr, withProgress } from "../output";
 import { confirm, requireTerminal } from "../update/prompt";

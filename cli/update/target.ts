@@ -1,8 +1,8 @@
 import type { KubeObject } from "../../components/chart/object";
 import { cloudType, type Deployed, deployedIn, type StoredResource } from "../../components/cluster/deployed";
 import { isOtherCluster, otherClusterError, readIdentity } from "../../components/cluster/identity";
-import { type Kubectl, kubectlWith } from "../../components/cluster/kubectl";
 import { UserError } from "../../lib/error";
+import { type Kubectl, kubectlWith } from "../../lib/kubectl";
 import { attempt } from "../../lib/run";
 import { withProgress } from "../output";
 import { stackFile, stackFolder } from "../stack";

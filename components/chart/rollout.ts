@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import { messageOf, UserError } from "../../lib/error";
+import { kubectlWith } from "../../lib/kubectl";
 import type { KubeObject } from "./object";
 import { timeouts, WAIT_FOR } from "./wait";
 
@@ -46,8 +47,8 @@ const isContractMigration = ({ kind, metadata }: Partial<KubeObject>): boolean =
 async function deploymentsOf({ metadata }: KubeObject, flags: string[]): Promise<KubeObject[]> {
   const label = "app.kubernetes.io/instance";
   const scope = [`--namespace=${metadata.namespace}`, `--selector=${label}=${metadata.labels![label]}`];
-  const { stdout } = await execute("kubectl", [...flags, "get", "deployments", ...scope, "--output=json"]);
-  return (JSON.parse(stdout) as { items: KubeObject[] }).items;
+  const list = await kubectlWith(flags, 60)("get", "deployments", ...scope, "--output=json");
+  return (JSON.parse(list) as { items: KubeObject[] }).items;
 }
 
 /** False if the pods are replaced by hand, or if an annotation overrides the provider's wait. */

@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import { UserError } from "../../lib/error";
+import { kubectlWith, NoCluster } from "../../lib/kubectl";
 import { callerProvider, createDefaultProvider, expandHome, flagsOf } from "./connection";
 import { type Binding, type Deployed, readDeployed } from "./deployed";
 import { type Identity, isOtherCluster, moveCommand, otherClusterError, readIdentity } from "./identity";
-import { kubectlWith, NoCluster } from "./kubectl";
 
 /** The cluster that this run works on, once it is known to be the stack's. */
 export interface Target {

@@ -1,6 +1,6 @@
 import { UserError } from "../../lib/error";
+import type { Kubectl } from "../../lib/kubectl";
 import type { Deployed } from "./deployed";
-import type { Kubectl } from "./kubectl";
 
 /** What tells a cluster from others, whichever kubeconfig or address reaches it. */
 export interface Identity {

@@ -1,7 +1,7 @@
+import type { Kubectl } from "../../lib/kubectl";
 import { specOf } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
 import { type UsedPool, usedPools } from "../ceph/pools";
-import type { Kubectl } from "../cluster/kubectl";
 import type { Finding } from "./finding";
 
 /** Checks the Secrets of `genestack:ceph`. CephCheck tests them against Ceph. */

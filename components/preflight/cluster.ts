@@ -1,6 +1,6 @@
+import { type Kubectl, kubectlWith, NoCluster } from "../../lib/kubectl";
 import type { Settings } from "../../settings/schema";
 import type { KubeObject } from "../chart";
-import { type Kubectl, kubectlWith, NoCluster } from "../cluster/kubectl";
 import { namespacesOf } from "../infrastructure/namespace";
 import { keyringFindings } from "./ceph";
 import { readClusterDomains } from "./domain";

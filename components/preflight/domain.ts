@@ -1,6 +1,6 @@
+import type { Kubectl } from "../../lib/kubectl";
 import type { Settings } from "../../settings/schema";
 import type { KubeObject } from "../chart";
-import type { Kubectl } from "../cluster/kubectl";
 import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
 import { isReady } from "./scheduling";

@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import { UserError } from "../../lib/error";
+import { kubectlWith, NoCluster } from "../../lib/kubectl";
 import type { Spec } from "../../settings/footprints";
 import { DEFAULT_KUBE_VERSION } from "../chart";
-import { kubectlWith, NoCluster } from "../cluster/kubectl";
 import { checkBackups } from "./backups";
 import { type Cluster, readCluster } from "./cluster";
 import { checkDomain } from "./domain";

@@ -1,8 +1,8 @@
 import { messageOf } from "../../lib/error";
+import type { Kubectl } from "../../lib/kubectl";
 import { specOf } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
 import type { KubeObject } from "../chart";
-import type { Kubectl } from "../cluster/kubectl";
 import { poolVariable } from "../openstack/nova/ceph";
 import { runsLibvirt } from "../openstack/nova/settings";
 import { poolFor } from "../service/ceph-settings";

@@ -1,5 +1,5 @@
+import type { Kubectl } from "../../lib/kubectl";
 import type { Settings } from "../../settings/schema";
-import type { Kubectl } from "../cluster/kubectl";
 
 const operators = [
   { setting: "mariadbOperator", resource: "mariadbs.k8s.mariadb.com" },

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { kubectlWith, NoCluster } from "../../../components/cluster/kubectl";
+import { kubectlWith, NoCluster } from "../../lib/kubectl";
 
 test("The timeout is short until the cluster has answered, and then long enough for a large one", async (context) => {
   const folder = mkdtempSync(join(tmpdir(), "genestack-kubectl-"));

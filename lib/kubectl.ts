@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { UserError } from "../../lib/error";
+import { UserError } from "./error";
 
 /** The cluster is unreachable, or refuses our credentials. */
 export class NoCluster extends UserError {}
