@@ -13,6 +13,9 @@ const execute = promisify(execFile);
 /** The API server's own default. A cluster that has answered is reachable, and a large one takes long to list its pods. */
 const secondsOnceReached = 60;
 
+/** A caller may pass it, in seconds. */
+const timeoutFlag = "--request-timeout=";
+
 /**
  * kubectl supports every authentication method that a kubeconfig can name.
  *
@@ -20,12 +23,15 @@ const secondsOnceReached = 60;
  * @param seconds to wait for the first answer
  */
 export function kubectlWith(flags: string[] = [], seconds = 5): Kubectl {
+  const isInPod = Boolean(process.env.KUBERNETES_SERVICE_HOST);
   const run: Kubectl = async (...args) => {
+    const own = args.find((arg) => arg.startsWith(timeoutFlag));
+    const limit = own ? parseFloat(own.slice(timeoutFlag.length)) : seconds;
+    const command = [...flags, ...args.filter((arg) => arg !== own)];
+    // With that flag, kubectl ignores a pod's service account and calls localhost:8080.
+    if (!isInPod) command.push(`${timeoutFlag}${limit}s`);
     try {
-      const limits = { maxBuffer: 2 ** 28, timeout: (seconds + 1) * 1000 };
-      const hasTimeout = args.some((arg) => arg.startsWith("--request-timeout="));
-      const timeout = hasTimeout ? [] : [`--request-timeout=${seconds}s`];
-      return (await execute("kubectl", [...flags, ...args, ...timeout], limits)).stdout;
+      return (await execute("kubectl", command, { maxBuffer: 2 ** 28, timeout: (limit + 1) * 1000 })).stdout;
     } catch (error) {
       const { code, stderr = "" } = error as { code?: unknown; stderr?: string };
       if (code === "ENOENT")
@@ -33,7 +39,7 @@ export function kubectlWith(flags: string[] = [], seconds = 5): Kubectl {
           remedy: "install it: https://kubernetes.io/docs/tasks/tools",
         });
       throw new NoCluster("the cluster cannot be read", {
-        why: stderr.trim().split("\n").pop() || `kubectl got no answer within ${seconds} s`,
+        why: stderr.trim().split("\n").pop() || `kubectl got no answer within ${limit} s`,
         remedy: "check KUBECONFIG, and the output of `kubectl get nodes`",
       });
     }
@@ -41,7 +47,7 @@ export function kubectlWith(flags: string[] = [], seconds = 5): Kubectl {
   let configured: Promise<unknown> | undefined;
   return async (...args) => {
     // Without a kubeconfig, kubectl would call whatever listens on port 8080 of this machine.
-    if (!process.env.KUBERNETES_SERVICE_HOST) await (configured ??= run("config", "view", "--minify"));
+    if (!isInPod) await (configured ??= run("config", "view", "--minify"));
     const output = await run(...args);
     seconds = secondsOnceReached;
     return output;

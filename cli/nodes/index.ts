@@ -54,8 +54,9 @@ function planText(node: string, { steps }: Plan): string {
 }
 
 async function confirmed(verb: string, node: string): Promise<boolean> {
-  const context = (await kubectlWith()("config", "current-context")).trim();
-  return confirm(`${verb} node "${node}" on cluster "${context}"?`);
+  // A pod that uses its service account has no context.
+  const context = await kubectlWith()("config", "current-context").catch(() => "in-cluster");
+  return confirm(`${verb} node "${node}" on cluster "${context.trim()}"?`);
 }
 
 async function apply({ steps }: Plan): Promise<void> {

@@ -6,7 +6,7 @@ import type { Finding } from "./finding";
 import { isReady } from "./scheduling";
 
 /** A kubelet is reached through the API server, which may hang on it. */
-const kubeletTimeout = "--request-timeout=2500ms";
+const kubeletTimeout = "--request-timeout=2.5s";
 
 /** The kubelet's clusterDomain and the zones of CoreDNS. Either may be hidden from us, so neither is required. */
 export async function readClusterDomains(kubectl: Kubectl, nodes: Promise<KubeObject[]>): Promise<string[]> {
