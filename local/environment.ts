@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { UserError } from "../lib/error";
 import { backendUrl } from "../lib/file-backend";
 import { bin, project, state } from "../lib/paths";
@@ -72,7 +72,7 @@ export function overlayFor(nodes: Node[], inherited = ""): string {
 export function kubeconfigOf(cluster: Cluster): string {
   if (cluster === "local") return kubeconfig;
   const file = process.env.KUBECONFIG;
-  if (!file || !existsSync(file))
+  if (!file || !file.split(delimiter).some(existsSync))
     throw new UserError("CLUSTER=current needs a cluster", {
       why: file ? `KUBECONFIG points to ${file}, which does not exist` : "KUBECONFIG is not set",
       remedy: "export KUBECONFIG=<file>",

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { dirname } from "node:path";
 import { test } from "node:test";
-import { overlayFile, overlayFor } from "../../../local/environment";
+import { overlayFile, kubeconfigOf, overlayFor } from "../../../local/environment";
 import { nodesOf } from "../../../local/node/node";
 
 const builtIn = dirname(overlayFile);
@@ -18,4 +18,11 @@ test("The built-in overlay is the default on several nodes, and never applies on
 
 test("An inherited overlay does not reach a cluster that is not the local one", () => {
   assert.equal(overlayFor([], "/srv/overlay"), "");
+});
+
+test("KUBECONFIG may list several files, of which one must exist", () => {
+  process.env.KUBECONFIG = `/missing:${__filename}`;
+  assert.equal(kubeconfigOf("current"), process.env.KUBECONFIG);
+  process.env.KUBECONFIG = "/missing:/absent";
+  assert.throws(() => kubeconfigOf("current"), /does not exist/);
 });
