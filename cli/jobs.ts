@@ -5,9 +5,14 @@ import { attempt, run, type RunOptions } from "../lib/run";
 
 const namespace = "openstack";
 
+/** A user's kuberc can make `kubectl delete` ask. Without an answer it deletes nothing, and exits with 0. */
+const noPrompt = "--interactive=false";
+
 /** Runs kubectl in the cloud's namespace. */
-export const kubectl = (args: string[], options: RunOptions = {}): Promise<string> =>
-  run("kubectl", [...args, `--namespace=${namespace}`], { timeout: 60, ...options });
+export function kubectl(args: string[], options: RunOptions = {}): Promise<string> {
+  const flags = [`--namespace=${namespace}`, ...(args[0] === "delete" ? [noPrompt] : [])];
+  return run("kubectl", [...args, ...flags], { timeout: 60, ...options });
+}
 
 /** What `kubectl get` lists there. */
 export const list = async (...args: string[]): Promise<KubeObject[]> =>
@@ -67,7 +72,7 @@ export async function runJob(
     if (isDone) return stdout;
     throw new JobFailed((stdout || stderr).trim());
   } finally {
-    const remove = ["delete", "--namespace", namespace, job, "--wait=false"];
+    const remove = ["delete", "--namespace", namespace, job, "--wait=false", noPrompt];
     await attempt("kubectl", remove, { timeout: 60 });
   }
 }

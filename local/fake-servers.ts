@@ -54,5 +54,5 @@ const fakeIdentity = (name: string): Promise<string> =>
 /** Open vSwitch goes on as it was until someone deletes its pods; as it was, servers would have no TCP. */
 export async function renewOpenvswitch(env: Record<string, string>): Promise<void> {
   const pods = ["pods", "--namespace=openstack", "--selector=app.kubernetes.io/component=vswitchd"];
-  await run("kubectl", ["delete", ...pods], { env });
+  await run("kubectl", ["delete", ...pods, "--interactive=false"], { env });
 }
