@@ -4,7 +4,7 @@ import { UserError } from "../lib/error";
 import { kubectlWith } from "../lib/kubectl";
 import { apiPorts } from "../releases/services";
 import { services } from "../settings/services";
-import { kubectl, list } from "./jobs";
+import { kubectl, list } from "./kubectl";
 import type { ScriptPod } from "./script-pod";
 
 /** An API has a service type, and a dashboard a URL. */

@@ -1,22 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KubeObject } from "../components/chart/object";
 import { UserError } from "../lib/error";
-import { attempt, run, type RunOptions } from "../lib/run";
+import { attempt, run } from "../lib/run";
+import { detached, list, namespace, noPrompt, readWithRetries } from "./kubectl";
 
-const namespace = "openstack";
-
-/** A user's kuberc can make `kubectl delete` ask. Without an answer it deletes nothing, and exits with 0. */
-const noPrompt = "--interactive=false";
-
-/** Runs kubectl in the cloud's namespace. */
-export function kubectl(args: string[], options: RunOptions = {}): Promise<string> {
-  const flags = [`--namespace=${namespace}`, ...(args[0] === "delete" ? [noPrompt] : [])];
-  return run("kubectl", [...args, ...flags], { timeout: 60, ...options });
-}
-
-/** What `kubectl get` lists there. */
-export const list = async (...args: string[]): Promise<KubeObject[]> =>
-  (JSON.parse(await kubectl(["get", ...args, "--output=json"])) as { items: KubeObject[] }).items;
+/** Giving up on a Job's status deletes the Job, so that limit outlasts a restart of the API server. */
+const retrySeconds = { status: 300, logs: 30 };
 
 export class JobFailed extends UserError {
   constructor(readonly output: string) {
@@ -64,16 +53,17 @@ export async function runJob(
     spec: { ...spec, backoffLimit: 0, ttlSecondsAfterFinished: 3600 },
   };
   const create = ["create", "--filename=-", "--output=name"];
-  const job = (await run("kubectl", create, { input: JSON.stringify(object), timeout: 60 })).trim();
+  const job = (await run("kubectl", create, { ...detached, input: JSON.stringify(object) })).trim();
   try {
     const isDone = await ended(job, signal);
-    const all = ["logs", "--namespace", namespace, job, "--all-containers", "--tail=-1"];
-    const { stdout, stderr } = await attempt("kubectl", all, { timeout: 60 });
-    if (isDone) return stdout;
+    const logs = ["logs", "--namespace", namespace, job, "--all-containers", "--tail=-1"];
+    if (isDone) return await readWithRetries(logs, retrySeconds.logs, signal);
+    // This fails at the first container that never started.
+    const { stdout, stderr } = await attempt("kubectl", logs, detached);
     throw new JobFailed((stdout || stderr).trim());
   } finally {
     const remove = ["delete", "--namespace", namespace, job, "--wait=false", noPrompt];
-    await attempt("kubectl", remove, { timeout: 60 });
+    await attempt("kubectl", remove, detached);
   }
 }
 
@@ -87,27 +77,46 @@ export function outcomeOf({ status }: KubeObject): "Complete" | "Failed" | undef
 
 /** Waits for its end, and tells whether it has succeeded. */
 async function ended(job: string, signal?: AbortSignal): Promise<boolean> {
+  const get = ["get", "--namespace", namespace, job, "--output=json"];
+  let reported: string | undefined;
   for (;;) {
-    signal?.throwIfAborted();
-    const get = ["get", "--namespace", namespace, job, "--output=json"];
-    const outcome = outcomeOf(JSON.parse(await run("kubectl", get, { timeout: 60 })) as KubeObject);
+    const outcome = outcomeOf(
+      JSON.parse(await readWithRetries(get, retrySeconds.status, signal)) as KubeObject,
+    );
     if (outcome) return outcome === "Complete";
-    await refuseImpossible(job);
+    const blocker = await blockerOf(job);
+    if (blocker?.reason === "CreateContainerConfigError")
+      throw new UserError("the Job cannot start", {
+        why: blocker.message,
+        remedy: "create the Secret that genestack:backup.target names, with all its keys",
+      });
+    if (blocker && blocker.reason !== reported) {
+      reported = blocker.reason;
+      console.error(`warning: ${job} is waiting: ${blocker.reason}: ${blocker.message}`);
+    }
     await sleep(1000);
   }
 }
 
-/** A pod that lacks something of its environment waits for ever. */
-async function refuseImpossible(job: string): Promise<void> {
+interface Blocker {
+  reason: string;
+  message: string;
+}
+
+const blockingReasons = [
+  "Unschedulable",
+  "ImagePullBackOff",
+  "InvalidImageName",
+  "CreateContainerConfigError",
+];
+
+/** Why the Job's pod does not start. Kubernetes would keep it pending without a time limit. */
+async function blockerOf(job: string): Promise<Blocker | undefined> {
   const selector = `--selector=batch.kubernetes.io/job-name=${job.split("/").pop()}`;
-  const waiting = "{.items[*].status['initContainerStatuses','containerStatuses'][*].state.waiting}";
-  const output = `--output=jsonpath=${waiting}`;
-  const { stdout } = await attempt("kubectl", ["get", "pods", "--namespace", namespace, selector, output], {
-    timeout: 60,
-  });
-  if (stdout.includes("CreateContainerConfigError"))
-    throw new UserError("the Job cannot start", {
-      why: stdout,
-      remedy: "create the Secret that genestack:backup.target names, with all its keys",
-    });
+  const [pod] = await list("pods", selector).catch(() => []);
+  const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = pod?.status ?? {};
+  const waiting = [...initContainerStatuses, ...containerStatuses].flatMap(
+    ({ state }) => state.waiting ?? [],
+  );
+  return [...conditions, ...waiting].find(({ reason }: Blocker) => blockingReasons.includes(reason));
 }

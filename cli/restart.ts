@@ -10,7 +10,7 @@ export async function restartWorkloads(
   { minutes = 15, ...options }: Pick<RunOptions, "env" | "signal"> & { minutes?: number } = {},
 ): Promise<void> {
   const rollout = (args: string[], timeout?: number): Promise<string> =>
-    run("kubectl", ["rollout", ...args, "--namespace=openstack"], { ...options, timeout });
+    run("kubectl", ["rollout", ...args, "--namespace=openstack"], { ...options, timeout, finishes: true });
   if (workloads.length > 0) await rollout(["restart", ...workloads], 60);
   for (const workload of workloads) await rollout(["status", workload, `--timeout=${minutes}m`]);
 }

@@ -6,7 +6,7 @@ import type { KubeObject } from "../components/chart/object";
 import { PROGRAMS, programText, pythonCommand } from "../components/service/program";
 import { messageOf, UserError } from "../lib/error";
 import { Interrupted } from "./command";
-import { kubectl } from "./jobs";
+import { detached, kubectl } from "./kubectl";
 
 /** A Python script that a command runs inside the cluster. */
 export interface ScriptPod {
@@ -35,9 +35,6 @@ export const readScripts = (folder: string, files: string[]): ScriptPod["scripts
 const signals = ["SIGINT", "SIGTERM"] as const;
 const startMinutes = 10;
 const owner = randomUUID();
-
-/** Ctrl-C must not kill kubectl. */
-const detached = { finishes: true };
 
 async function readPod(name: string): Promise<KubeObject | undefined> {
   const json = await kubectl(["get", "pod", name, "--ignore-not-found", "--output=json"], detached);

@@ -2,7 +2,7 @@ import type { KubeObject } from "../../components/chart/object";
 import { openvswitchFolder } from "../../components/openstack/ovn/access";
 import { UserError } from "../../lib/error";
 import { run } from "../../lib/run";
-import { list } from "../jobs";
+import { list } from "../kubectl";
 import { agentPods, isReady, waitFor } from "./kubernetes";
 
 /** A key of Open vSwitch's external IDs, which ovn-chassis.sh reads. */

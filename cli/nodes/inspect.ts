@@ -1,7 +1,7 @@
 import type { KubeObject } from "../../components/chart/object";
 import { UserError } from "../../lib/error";
 import { didYouMean } from "../../lib/nearest";
-import { list } from "../jobs";
+import { list } from "../kubectl";
 import { gatewayPorts, isGateway } from "./gateways";
 import { agentPods, isReady, outdated } from "./kubernetes";
 import { planLabels } from "./labels";

@@ -1,6 +1,6 @@
 import type { KubeObject } from "../../components/chart/object";
 import { waiter } from "../../lib/wait";
-import { kubectl, list } from "../jobs";
+import { kubectl, list } from "../kubectl";
 
 export const isReady = ({ metadata, status }: KubeObject): boolean =>
   !metadata.deletionTimestamp &&

@@ -1,5 +1,5 @@
 import { UserError } from "../../lib/error";
-import { kubectl } from "../jobs";
+import { kubectl } from "../kubectl";
 import { moveGateways, restoreGateway } from "./gateways";
 import type { NodeState } from "./inspect";
 import { agentPods, replacePod, waitFor, waitUntilReady } from "./kubernetes";

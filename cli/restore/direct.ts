@@ -1,10 +1,11 @@
 import { placeholder, type Restore, restoreName } from "../../components/backup/restore";
 import { messageOf, UserError } from "../../lib/error";
 import { Interrupted } from "../command";
-import { type CronJob, findCronJob, kubectl, runJob } from "../jobs";
+import { type CronJob, findCronJob, runJob } from "../jobs";
+import { detached, kubectl } from "../kubectl";
 import { listPods, refuseRunningRestore } from "../orphans/pods";
 import { restartWorkloads } from "../restart";
-import { interruptible } from "../update/interrupt";
+import { ignoreHangup, interruptible } from "../update/interrupt";
 
 /* A restore without `pulumi up`, for a backup that has the work of all Jobs: it changes data, and nothing that the stack declares. */
 
@@ -26,6 +27,7 @@ export async function findTemplates(backup: CronJob): Promise<Templates | undefi
 export async function restoreDirectly(templates: Templates, restore: Restore): Promise<void> {
   refuseRunningRestore(await listPods());
   await interruptible(async (signal) => {
+    ignoreHangup();
     console.error("Backing up the current data...");
     console.log((await backUp(templates.backup, restore, signal)).trim());
     try {
@@ -84,7 +86,7 @@ async function restart(services: string[] | undefined, signal: AbortSignal): Pro
     ...(services ? [`app.kubernetes.io/name in (${services.join()})`] : []),
   ];
   const kinds = "statefulsets,daemonsets,deployments";
-  const found = await kubectl(["get", kinds, `--selector=${labels.join()}`, "--output=name"]);
+  const found = await kubectl(["get", kinds, `--selector=${labels.join()}`, "--output=name"], detached);
   // As long as an update waits for a DaemonSet.
   await restartWorkloads(found.split("\n").filter(Boolean), { signal, minutes: 45 });
 }

@@ -1,6 +1,7 @@
 import type { KubeObject } from "../../components/chart/object";
 import { hasStarted, migrationSelector } from "../../components/preflight/tables";
-import { kubectl, list, outcomeOf } from "../jobs";
+import { outcomeOf } from "../jobs";
+import { kubectl, list } from "../kubectl";
 
 /** Deleting waits for the pods to terminate. */
 const deletion = { timeout: 400 };

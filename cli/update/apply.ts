@@ -3,7 +3,7 @@ import { UserError } from "../../lib/error";
 import { attempt, type RunResult } from "../../lib/run";
 import { Interrupted } from "../command";
 import { stackFolder } from "../stack";
-import { interruptible } from "./interrupt";
+import { ignoreHangup, interruptible } from "./interrupt";
 import type { UpdateOptions } from "./options";
 import { passphraseEnvironment } from "./passphrase";
 import { checkPreviews, type Pulumi } from "./preview";
@@ -27,9 +27,6 @@ export interface Change {
 }
 
 const moveSetting = "genestack:moveToCluster";
-
-/** A lost SSH connection must not end this process: Pulumi would die of SIGPIPE, with its lock held and operations pending. */
-const ignoreHangup = (): void => undefined;
 
 /** Previews, asks and runs `pulumi up`. Unless the update begins, everything stays as it was. Returns false if declined. */
 export const applyChange = (target: Target, change: Change, { yes, json }: UpdateOptions): Promise<boolean> =>
@@ -56,7 +53,8 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
       change.review?.(preview);
       if (!yes && !(await confirmChange(change.verb, target, signal))) return false;
 
-      process.on("SIGHUP", ignoreHangup);
+      // Without this process, Pulumi would die of SIGPIPE, with its lock held and operations pending.
+      ignoreHangup();
       const revert = await change.prepare?.();
       if (revert) undo.push(revert);
       signal.throwIfAborted();
@@ -71,7 +69,6 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
       return true;
     } finally {
       for (const step of undo) await step();
-      process.off("SIGHUP", ignoreHangup);
     }
   });
 

@@ -3,6 +3,13 @@ import { Interrupted } from "../command";
 
 const signals = ["SIGINT", "SIGTERM"] as const;
 
+const ignore = (): void => undefined;
+
+/** Lets the rest of the current `interruptible` survive a lost SSH connection. Call it after the last prompt. */
+export function ignoreHangup(): void {
+  process.on("SIGHUP", ignore);
+}
+
 /** Passes Ctrl-C on to Pulumi and outlives it, so that it can write its state and release its lock. */
 export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const controller = new AbortController();
@@ -15,5 +22,6 @@ export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>
     return await work(controller.signal);
   } finally {
     for (const name of signals) process.off(name, interrupt);
+    process.off("SIGHUP", ignore);
   }
 }

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KubeObject } from "../../components/chart/object";
 import { UserError } from "../../lib/error";
-import { list } from "../jobs";
+import { list } from "../kubectl";
 import { restartWorkloads } from "../restart";
 
 const nameOf = ({ kind, metadata }: KubeObject): string => `${kind.toLowerCase()}/${metadata.name}`;

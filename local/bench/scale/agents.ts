@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { kubectl } from "../../../cli/jobs";
+import { kubectl } from "../../../cli/kubectl";
 import type { KubeObject } from "../../../components/chart/object";
 import { python } from "../../../components/service/program";
 import { batchesOf, waitFor } from "./hosts";

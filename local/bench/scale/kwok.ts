@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { kubectl, list } from "../../../cli/jobs";
+import { kubectl, list } from "../../../cli/kubectl";
 import { buildGo, goModule } from "../../../images/tools/go";
 import { run } from "../../../lib/run";
 import { prioritizeControlPlane } from "../../node/cgroups";

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { kubectl } from "../../../cli/jobs";
+import { kubectl } from "../../../cli/kubectl";
 import { podNames } from "../../../components/chart/stateful-set";
 import { run } from "../../../lib/run";
 import { rootSql } from "../../sql";

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { beforeEach, test } from "node:test";
 import type { BackupsArgs } from "../../../components/backup";
 import { backupValues } from "../../../components/backup/values";
+import { restoreAndHangUp } from "./hangup";
 import { run } from "./run";
 import {
   calls,
@@ -104,4 +105,10 @@ test("SIGTERM ends the wait for the restarts, and says how to complete the resto
   give("rollout", `kill -TERM ${process.pid}; sleep 20 >/dev/null 2>&1; echo "rolled out" >>calls`);
   await assert.rejects(restore(), /did not finish[^]*interrupted[^]*genestack restore 20261222T011500Z/);
   assert.doesNotMatch(calls(), /rolled out/);
+});
+
+test("It finishes after its terminal is lost", { timeout: 90_000 }, async () => {
+  give("fault", `[ "$1" != create ] || ! grep -q '"before"' calls || sleep 2`);
+  await restoreAndHangUp("Restoring the databases");
+  assert.match(calls(), /^kubectl rollout status/m);
 });

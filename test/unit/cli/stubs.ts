@@ -75,7 +75,8 @@ export const state = {
 
 export const config = { footprint: "aio", domain: "192.0.2.1" };
 
-const kubectl = `case "$*" in
+const kubectl = `. ./fault
+case "$*" in
   "config current-context"*) echo dfw ;;
   "get namespaces"*) cat identity ;;
   "get deployments,statefulsets,daemonsets --output=json"*) cat health ;;
@@ -125,6 +126,7 @@ export function useStubs(): void {
       template: "",
       up: "",
       rollout: "",
+      fault: "",
       identity: "cluster-1 namespace-1",
       workloads: "deployment.apps/keystone-api",
       cronjob: cronJob,

@@ -6,8 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { withSetting } from "../../../cli/update/stack-file";
 import { project } from "../../../lib/paths";
-import { processId } from "../../../lib/process-id";
-import { eventually } from "../../support/cloud";
+import { restoreAndHangUp } from "./hangup";
 import { run } from "./run";
 import { calls, config, folder, give, settings, stackFile, update, useStubs, writeStack } from "./stubs";
 
@@ -143,16 +142,8 @@ test("Ctrl-C reaches Pulumi, which is awaited", { timeout: 60_000 }, async () =>
 });
 
 test("An update finishes after its terminal is lost", { timeout: 90_000 }, async () => {
-  give(
-    "up",
-    "echo $PPID >pid; echo pulumi:pulumi:Stack; for step in 1 2 3; do sleep 1; echo $step; done; echo saved >>calls",
-  );
-  const command = `exec '${genestack}' restore latest --yes`;
-  const terminal = spawn("script", ["--quiet", "--command", command, "/dev/null"]);
-  terminal.stdout.on("data", (chunk) => String(chunk).includes("pulumi:Stack") && terminal.kill("SIGKILL"));
-  assert.deepEqual(await once(terminal, "close"), [null, "SIGKILL"]);
-  const pid = Number(readFileSync(join(folder, "pid"), "utf8"));
-  await eventually("the command ends", 60, async () => !processId(pid));
+  give("up", "echo pulumi:pulumi:Stack; for step in 1 2 3; do sleep 1; echo $step; done; echo saved >>calls");
+  await restoreAndHangUp("pulumi:Stack");
   assert.match(calls(), /^saved$/m);
   assert.ok(settings()["genestack:restore"]);
 });

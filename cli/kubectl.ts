@@ -1,0 +1,42 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { KubeObject } from "../components/chart/object";
+import { messageOf } from "../lib/error";
+import { run, type RunOptions } from "../lib/run";
+
+export const namespace = "openstack";
+
+/** A user's kuberc can make `kubectl delete` ask. Without an answer it deletes nothing, and exits with 0. */
+export const noPrompt = "--interactive=false";
+
+/** Runs kubectl in the cloud's namespace. */
+export function kubectl(args: string[], options: RunOptions = {}): Promise<string> {
+  const flags = [`--namespace=${namespace}`, ...(args[0] === "delete" ? [noPrompt] : [])];
+  return run("kubectl", [...args, ...flags], { timeout: 60, ...options });
+}
+
+/** What `kubectl get` lists there. */
+export const list = async (...args: string[]): Promise<KubeObject[]> =>
+  (JSON.parse(await kubectl(["get", ...args, "--output=json"])) as { items: KubeObject[] }).items;
+
+/** Keeps the terminal's signals, SIGINT and SIGHUP, from kubectl. */
+export const detached = { timeout: 60, finishes: true };
+
+/** Runs a kubectl command that changes nothing, until it succeeds, the API server refuses it, or `seconds` have passed. */
+export async function readWithRetries(
+  args: string[],
+  seconds: number,
+  signal?: AbortSignal,
+): Promise<string> {
+  const deadline = Date.now() + seconds * 1000;
+  for (let isFirst = true; ; isFirst = false) {
+    signal?.throwIfAborted();
+    try {
+      return await run("kubectl", args, detached);
+    } catch (error) {
+      signal?.throwIfAborted();
+      if (Date.now() > deadline || /\((Forbidden|NotFound)\)/.test(messageOf(error))) throw error;
+      if (isFirst) console.error(`warning: ${messageOf(error)}\nRetrying for up to ${seconds} s...`);
+      await sleep(1000);
+    }
+  }
+}
