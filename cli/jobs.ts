@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KubeObject } from "../components/chart/object";
 import { UserError } from "../lib/error";
-import { attempt, run } from "../lib/run";
+import { attemptKubectl, runKubectl } from "../lib/kube-context";
 import { detached, list, namespace, noPrompt, readWithRetries } from "./kubectl";
 
 /** Giving up on a Job's status deletes the Job, so that limit outlasts a restart of the API server. */
@@ -26,7 +26,7 @@ interface JobSpec {
 
 export async function findCronJob(name: string): Promise<CronJob | undefined> {
   const args = ["get", "cronjob", "--namespace", namespace, name, "--ignore-not-found", "--output=json"];
-  const json = await run("kubectl", args, { timeout: 60 });
+  const json = await runKubectl(args, { timeout: 60 });
   return json.trim() === "" ? undefined : (JSON.parse(json) as CronJob);
 }
 
@@ -53,17 +53,17 @@ export async function runJob(
     spec: { ...spec, backoffLimit: 0, ttlSecondsAfterFinished: 3600 },
   };
   const create = ["create", "--filename=-", "--output=name"];
-  const job = (await run("kubectl", create, { ...detached, input: JSON.stringify(object) })).trim();
+  const job = (await runKubectl(create, { ...detached, input: JSON.stringify(object) })).trim();
   try {
     const isDone = await ended(job, signal);
     const logs = ["logs", "--namespace", namespace, job, "--all-containers", "--tail=-1"];
     if (isDone) return await readWithRetries(logs, retrySeconds.logs, signal);
     // This fails at the first container that never started.
-    const { stdout, stderr } = await attempt("kubectl", logs, detached);
+    const { stdout, stderr } = await attemptKubectl(logs, detached);
     throw new JobFailed((stdout || stderr).trim());
   } finally {
     const remove = ["delete", "--namespace", namespace, job, "--wait=false", noPrompt];
-    await attempt("kubectl", remove, detached);
+    await attemptKubectl(remove, detached);
   }
 }
 

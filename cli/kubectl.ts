@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KubeObject } from "../components/chart/object";
 import { messageOf } from "../lib/error";
-import { run, type RunOptions } from "../lib/run";
+import { runKubectl } from "../lib/kube-context";
+import type { RunOptions } from "../lib/run";
 
 export const namespace = "openstack";
 
@@ -11,7 +12,7 @@ export const noPrompt = "--interactive=false";
 /** Runs kubectl in the cloud's namespace. */
 export function kubectl(args: string[], options: RunOptions = {}): Promise<string> {
   const flags = [`--namespace=${namespace}`, ...(args[0] === "delete" ? [noPrompt] : [])];
-  return run("kubectl", [...args, ...flags], { timeout: 60, ...options });
+  return runKubectl([...args, ...flags], { timeout: 60, ...options });
 }
 
 /** What `kubectl get` lists there. */
@@ -31,7 +32,7 @@ export async function readWithRetries(
   for (let isFirst = true; ; isFirst = false) {
     signal?.throwIfAborted();
     try {
-      return await run("kubectl", args, detached);
+      return await runKubectl(args, detached);
     } catch (error) {
       signal?.throwIfAborted();
       if (Date.now() > deadline || /\((Forbidden|NotFound)\)/.test(messageOf(error))) throw error;

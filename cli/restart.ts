@@ -1,4 +1,5 @@
-import { run, type RunOptions } from "../lib/run";
+import { runKubectl } from "../lib/kube-context";
+import type { RunOptions } from "../lib/run";
 
 /**
  * Restarts workloads of the cloud, given as `kind/name`, all at once, and waits for their rollouts.
@@ -10,7 +11,7 @@ export async function restartWorkloads(
   { minutes = 15, ...options }: Pick<RunOptions, "env" | "signal"> & { minutes?: number } = {},
 ): Promise<void> {
   const rollout = (args: string[], timeout?: number): Promise<string> =>
-    run("kubectl", ["rollout", ...args, "--namespace=openstack"], { ...options, timeout, finishes: true });
+    runKubectl(["rollout", ...args, "--namespace=openstack"], { ...options, timeout, finishes: true });
   if (workloads.length > 0) await rollout(["restart", ...workloads], 60);
   for (const workload of workloads) await rollout(["status", workload, `--timeout=${minutes}m`]);
 }

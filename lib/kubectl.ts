@@ -1,6 +1,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { UserError } from "./error";
+import { withContext } from "./kube-context";
 
 /** The cluster is unreachable, or refuses our credentials. */
 export class NoCluster extends UserError {}
@@ -27,7 +28,7 @@ export function kubectlWith(flags: string[] = [], seconds = 5): Kubectl {
   const run: Kubectl = async (...args) => {
     const own = args.find((arg) => arg.startsWith(timeoutFlag));
     const limit = own ? parseFloat(own.slice(timeoutFlag.length)) : seconds;
-    const command = [...flags, ...args.filter((arg) => arg !== own)];
+    const command = [...(await withContext(flags)), ...args.filter((arg) => arg !== own)];
     // With that flag, kubectl ignores a pod's service account and calls localhost:8080.
     if (!isInPod) command.push(`${timeoutFlag}${limit}s`);
     try {

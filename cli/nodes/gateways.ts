@@ -1,7 +1,7 @@
 import type { KubeObject } from "../../components/chart/object";
 import { openvswitchFolder } from "../../components/openstack/ovn/access";
 import { UserError } from "../../lib/error";
-import { run } from "../../lib/run";
+import { runKubectl } from "../../lib/kube-context";
 import { list } from "../kubectl";
 import { agentPods, isReady, waitFor } from "./kubernetes";
 
@@ -83,4 +83,4 @@ async function changeExternalIds(node: string, added: string, removed: string): 
 }
 
 const exec = (pod: string, command: string[]): Promise<string> =>
-  run("kubectl", ["exec", "--namespace=openstack", pod, "--", ...command], { timeout: 60 });
+  runKubectl(["exec", "--namespace=openstack", pod, "--", ...command], { timeout: 60 });

@@ -1,5 +1,5 @@
 import { UserError } from "../../lib/error";
-import { kubectlWith } from "../../lib/kubectl";
+import { pinnedContext } from "../../lib/kube-context";
 import { exitCodes, type JsonOption, parseTimeout, UsageError } from "../command";
 import { printJson, withLogOnStderr, withProgress } from "../output";
 import { confirm, requireTerminal } from "../update/prompt";
@@ -54,9 +54,8 @@ function planText(node: string, { steps }: Plan): string {
 }
 
 async function confirmed(verb: string, node: string): Promise<boolean> {
-  // A pod that uses its service account has no context.
-  const context = await kubectlWith()("config", "current-context").catch(() => "in-cluster");
-  return confirm(`${verb} node "${node}" on cluster "${context.trim()}"?`);
+  const context = (await pinnedContext()) ?? "in-cluster";
+  return confirm(`${verb} node "${node}" on cluster "${context}"?`);
 }
 
 async function apply({ steps }: Plan): Promise<void> {

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { python } from "../../components/service/program";
 import { UserError } from "../../lib/error";
-import { run } from "../../lib/run";
+import { runKubectl } from "../../lib/kube-context";
 
 export interface Pod {
   metadata: { name: string; labels: Record<string, string>; deletionTimestamp?: string };
@@ -17,7 +17,7 @@ const namespace = "--namespace=openstack";
 
 export async function listPods(): Promise<Pod[]> {
   const args = ["get", "pods", namespace, "--selector=app.kubernetes.io/part-of=genestack", "--output=json"];
-  return (JSON.parse(await run("kubectl", args, { timeout: 60 })) as { items: Pod[] }).items;
+  return (JSON.parse(await runKubectl(args, { timeout: 60 })) as { items: Pod[] }).items;
 }
 
 /** Also the name of the pod's main container. */
@@ -47,8 +47,7 @@ export const mountPath = (pod: Pod, volume: string): string | undefined =>
     ?.volumeMounts?.find(({ name }) => name === volume)?.mountPath;
 
 export const exec = (pod: Pod, command: string[], input?: string, timeout = 300): Promise<string> =>
-  run(
-    "kubectl",
+  runKubectl(
     ["exec", namespace, pod.metadata.name, `--container=${componentOf(pod)}`, "--stdin", "--", ...command],
     { input, timeout },
   );

@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { UserError } from "../../lib/error";
+import { refuseSwitchedContext } from "../../lib/kube-context";
 import { attempt, type RunResult } from "../../lib/run";
 import { Interrupted } from "../command";
 import { stackFolder } from "../stack";
@@ -57,7 +58,7 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
       ignoreHangup();
       const revert = await change.prepare?.();
       if (revert) undo.push(revert);
-      signal.throwIfAborted();
+      await refuseSwitchedContext().finally(() => signal.throwIfAborted());
       writeFileSync(file, planned);
       const result = await pulumi(["up", "--yes", "--skip-preview", "--suppress-outputs", ...flags], {
         inherit: json ? "stderr" : true,

@@ -2,6 +2,7 @@ import type { KubeObject } from "../../components/chart/object";
 import { cloudType, type Deployed, deployedIn, type StoredResource } from "../../components/cluster/deployed";
 import { isOtherCluster, otherClusterError, readIdentity } from "../../components/cluster/identity";
 import { UserError } from "../../lib/error";
+import { pinnedContext } from "../../lib/kube-context";
 import { type Kubectl, kubectlWith } from "../../lib/kubectl";
 import { attempt } from "../../lib/run";
 import { withProgress } from "../output";
@@ -41,7 +42,7 @@ export async function findTarget(stack: string): Promise<Target> {
   const file = stackFile(stack);
   const kubectl = kubectlWith([], 30);
   const live = await readIdentity(kubectl);
-  const context = (await kubectl("config", "current-context").catch(() => live.cluster)).trim();
+  const context = (await pinnedContext()) ?? live.cluster;
   const deployment = await withProgress("Reading the state", () => readDeployment(stack));
   const history = deployment ? await readRecords(stack, stackFolder()) : [];
   const state = deployment && stateOf(deployment, history);

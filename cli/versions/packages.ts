@@ -1,4 +1,4 @@
-import { attempt } from "../../lib/run";
+import { attemptKubectl } from "../../lib/kube-context";
 import { services } from "../../settings/services";
 import type { Component } from "./components";
 
@@ -47,7 +47,7 @@ export async function packageOf(component: Component): Promise<string | undefine
     container.pod,
     `--container=${container.container}`,
   ];
-  const { stdout, stderr } = await attempt("kubectl", [...exec, "--", ...query.command], { timeout: 30 });
+  const { stdout, stderr } = await attemptKubectl([...exec, "--", ...query.command], { timeout: 30 });
   const [, version] = query.version.exec(stdout) ?? [];
   if (version) return version;
   if (/forbidden/i.test(stderr)) return "exec is forbidden";

@@ -1,6 +1,6 @@
 import { namespacesOf } from "../../components/infrastructure/namespace";
 import { UserError } from "../../lib/error";
-import { run } from "../../lib/run";
+import { runKubectl } from "../../lib/kube-context";
 import type { Settings } from "../../settings/schema";
 
 /** A container that runs, or is to run. */
@@ -30,7 +30,7 @@ interface Pod {
 export async function readPods(settings: Settings): Promise<RunningContainer[]> {
   const lists = await Promise.all(
     namespacesOf(settings).map((namespace) =>
-      run("kubectl", ["get", "pods", `--namespace=${namespace}`, "--output=json"], { timeout: 60 }),
+      runKubectl(["get", "pods", `--namespace=${namespace}`, "--output=json"], { timeout: 60 }),
     ),
   );
   const pods = lists.flatMap((json) => (JSON.parse(json) as { items: Pod[] }).items);

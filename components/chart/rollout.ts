@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import { messageOf, UserError } from "../../lib/error";
+import { withContext } from "../../lib/kube-context";
 import { kubectlWith } from "../../lib/kubectl";
 import type { KubeObject } from "./object";
 import { timeouts, WAIT_FOR } from "./wait";
@@ -61,7 +62,11 @@ async function awaitRollout(workload: KubeObject, flags: string[]): Promise<void
   const name = `${workload.kind.toLowerCase()}/${workload.metadata.name}`;
   const status = ["rollout", "status", name, `--namespace=${workload.metadata.namespace}`];
   try {
-    await execute("kubectl", [...flags, ...status, `--timeout=${timeouts(workload)!.update}`]);
+    await execute("kubectl", [
+      ...(await withContext(flags)),
+      ...status,
+      `--timeout=${timeouts(workload)!.update}`,
+    ]);
   } catch (error) {
     throw new UserError(`the rollout of ${name} did not finish`, {
       why: (error as { stderr?: string }).stderr?.trim() || messageOf(error),

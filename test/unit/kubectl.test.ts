@@ -9,6 +9,7 @@ const folder = mkdtempSync(join(tmpdir(), "genestack-kubectl-"));
 after(() => rmSync(folder, { recursive: true }));
 const stub = `#!/bin/sh
 case $1 in
+  config) ;;
   fail) exit 1 ;;
   hang) exec /bin/sleep 30 ;;
   *) shift; echo "$*" ;;

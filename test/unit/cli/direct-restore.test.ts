@@ -112,3 +112,10 @@ test("It finishes after its terminal is lost", { timeout: 90_000 }, async () => 
   await restoreAndHangUp("Restoring the databases");
   assert.match(calls(), /^kubectl rollout status/m);
 });
+
+test("It stays on its cluster when the current context changes meanwhile", async () => {
+  // The stub fails for any context but the first.
+  give("fault", '[ "$2" != current-context ] || ! grep -q "kubectl create" calls || { echo other; exit; }');
+  await restore();
+  assert.match(calls(), /^kubectl rollout status/m);
+});

@@ -12,6 +12,7 @@ import { run } from "./run";
 const stubs = {
   kubectl: `#!/bin/sh
 cd "$(dirname "$0")"
+[ "$1" != config ] || exit
 [ "$1" != get ] || exec cat pods.json
 [ ! -e "$3.down" ] || { echo "container not found" >&2; exit 1; }
 export POD="$3" OS_DATABASE__CONNECTION=url OS_API_DATABASE__CONNECTION=url

@@ -75,7 +75,9 @@ export const state = {
 
 export const config = { footprint: "aio", domain: "192.0.2.1" };
 
-const kubectl = `. ./fault
+const kubectl = `[ "$1" = --context=dfw ] && shift || [ "$1" = config ] || { echo "no --context" >&2; exit 1; }
+echo "kubectl $*" >>calls
+. ./fault
 case "$*" in
   "config current-context"*) echo dfw ;;
   "get namespaces"*) cat identity ;;
@@ -94,7 +96,8 @@ case "$*" in
   logs*) cat logs ;;
 esac`;
 
-const pulumi = `case "$*" in
+const pulumi = `echo "pulumi $*" >>calls
+case "$*" in
   "stack ls"*) cat stacks ;;
   "stack export"*) [ -s state ] || { echo "error: no stack named 'base' found" >&2; exit 255; }; cat state ;;
   "stack history"*) cat history ;;
@@ -106,7 +109,7 @@ esac`;
 /** Each test starts with a deployed stack `base`, on its own cluster, with one backup. */
 export function useStubs(): void {
   for (const [name, script] of Object.entries({ kubectl, pulumi }))
-    writeFileSync(join(folder, name), `#!/bin/sh\ncd "${folder}"\necho "${name} $*" >>calls\n${script}\n`, {
+    writeFileSync(join(folder, name), `#!/bin/sh\ncd "${folder}"\n${script}\n`, {
       mode: 0o755,
     });
   copyFileSync(join(project, "Pulumi.yaml"), join(folder, "Pulumi.yaml"));

@@ -141,6 +141,11 @@ test("Ctrl-C reaches Pulumi, which is awaited", { timeout: 60_000 }, async () =>
   assert.match(stderr, /was interrupted[^]*fix: pulumi up --stack base/);
 });
 
+test("No update starts if the current context has changed since the preview", () => {
+  give("fault", '[ "$2" != current-context ] || ! grep -q "pulumi preview" calls || { echo other; exit; }');
+  return assertRefused(/current context is no longer "dfw"/);
+});
+
 test("An update finishes after its terminal is lost", { timeout: 90_000 }, async () => {
   give("up", "echo pulumi:pulumi:Stack; for step in 1 2 3; do sleep 1; echo $step; done; echo saved >>calls");
   await restoreAndHangUp("pulumi:Stack");
