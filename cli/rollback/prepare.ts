@@ -108,8 +108,9 @@ async function planData(
 /** Settings that were neither deployed nor committed would be lost. */
 async function refuseLoss(path: string, keys: string[]): Promise<void> {
   if (keys.length === 0) return;
-  const { stdout } = await attempt("git", ["status", "--porcelain", "--", path], { cwd: stackFolder() });
-  if (stdout.trim() !== "")
+  const status = ["status", "--porcelain", "--ignored", "--untracked-files", "--", path];
+  const { code, stdout } = await attempt("git", status, { cwd: stackFolder() });
+  if (code !== 0 || stdout.trim() !== "")
     throw new UserError(`${path} has settings that are neither committed nor deployed`, {
       why: keys.join(", "),
       remedy: "commit or remove them",

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { execSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { defaultsIn, undeployed, withSettingsOf } from "../../../cli/rollback/stack-file";
@@ -7,6 +8,7 @@ import { cloudSettings } from "../../../settings/read";
 import { run } from "./run";
 import {
   calls,
+  folder,
   give,
   giveLines,
   point,
@@ -229,4 +231,22 @@ test("Settings that no update has had are known", () => {
   record.config!["genestack:imageRegistryLogin"] = { secret: true };
   assert.deepEqual(undeployed(file, record), ["genestack:queue", "genestack:restore"]);
   assert.deepEqual(undeployed("config:\n", record), []);
+});
+
+test("Undeployed settings are overwritten only if git has them", async (context) => {
+  const shell = (script: string) => execSync(script, { cwd: folder, stdio: "ignore" });
+  context.after(() => shell("rm -rf .git .gitignore"));
+  afterUpgrade("succeeded", [job("neutron", "2025.1", done)]);
+  writeStack({ ...upgraded, region: "draft" });
+  for (const step of ["true", "git init", "echo Pulumi.base.yaml >.gitignore"]) {
+    shell(step);
+    await assert.rejects(
+      run("rollback", "1", "--yes"),
+      /neither committed nor deployed: genestack:region/,
+      step,
+    );
+  }
+  shell("git add -f Pulumi.base.yaml; git -c user.name=test -c user.email=test@example.org commit -m draft");
+  await run("rollback", "1", "--yes");
+  assert.equal(settings()["genestack:region"], undefined);
 });
