@@ -30,6 +30,8 @@ export async function restoreDirectly(templates: Templates, restore: Restore): P
     ignoreHangup();
     console.error("Backing up the current data...");
     console.log((await backUp(templates.backup, restore, signal)).trim());
+    // Two restores would load into the same staging databases, and one may have begun during the backup.
+    refuseRunningRestore(await listPods());
     try {
       console.error("Restoring the databases...");
       await load(templates.restore, restore, signal);

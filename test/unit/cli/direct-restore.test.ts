@@ -119,3 +119,11 @@ test("It stays on its cluster when the current context changes meanwhile", async
   await restore();
   assert.match(calls(), /^kubectl rollout status/m);
 });
+
+test("Nothing is loaded if another restore has begun during the backup", async () => {
+  const labels = { "app.kubernetes.io/name": "backup", "app.kubernetes.io/component": "direct-restore" };
+  give("pods", { items: [{ metadata: { labels }, status: { phase: "Running" } }] });
+  give("fault", `[ "$2" != pods ] || ! grep -q '"before"' calls || exec cat pods`);
+  await assert.rejects(restore(), /A restore is running/);
+  assert.doesNotMatch(calls(), /"fetch"/);
+});
