@@ -1,20 +1,30 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import * as pulumi from "@pulumi/pulumi";
-import { type HelmChartArgs, type KubeObject, prepareObjects } from "../../../components/chart";
+import { type KubeObject, prepareObjects } from "../../../components/chart";
 import { allRendered, renderingError } from "../../../components/chart/render";
+import { Editor } from "../../support/editor";
 import { hook, object, workload } from "./objects";
 
+// An Output's value may be unknown in a preview, and a chart cannot be rendered without it.
 test("values hold no Outputs", () => {
-  type Values = HelmChartArgs["values"];
-  const plain: Values = { image: "a", list: [1, { deep: null }] };
-  // @ts-expect-error An Output's value may be unknown in a preview, and a chart cannot be rendered without it.
-  const output: Values = { password: pulumi.output("x") };
-  // @ts-expect-error Nor deeper down.
-  const nested: Values = { list: [{ password: pulumi.secret("x") }] };
-  // @ts-expect-error A promise is no value either.
-  const promise: Values = { password: Promise.resolve("x") };
-  assert.ok(plain && output && nested && promise);
+  const refused = [
+    'render({ password: pulumi.output("x") });',
+    'render({ list: [{ password: pulumi.secret("x") }] });',
+    'render({ password: Promise.resolve("x") });',
+  ];
+  const program = [
+    'import * as pulumi from "@pulumi/pulumi";',
+    'import type { HelmChartArgs } from "../../components/chart";',
+    'declare function render(values: HelmChartArgs["values"]): void;',
+    'render({ image: "a", list: [1, { deep: null }] });',
+    ...refused,
+  ];
+  const editor = new Editor();
+  editor.write(program.join("\n"));
+  assert.deepEqual(
+    editor.mistakes().map(({ line }) => program[line - 1]),
+    refused,
+  );
 });
 
 test("documents are cleaned, patched, transformed and renamed, in this order", () => {
