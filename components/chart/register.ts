@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import sdk from "@pulumi/kubernetes/package.json";
 import { isBuiltIn } from "./object";
-import { DELETION, REPLACE_UNREADY, timeouts, WAIT_FOR, waitFor } from "./wait";
+import { annotatedTimeout, DELETION, REPLACE_UNREADY, TIMEOUT, timeouts, WAIT_FOR, waitFor } from "./wait";
 
 /** A Kubernetes object whose fields may be Outputs. */
 export interface ObjectArgs {
@@ -35,6 +35,7 @@ export function registerObject(
   object: ObjectArgs,
   options: pulumi.CustomResourceOptions = {},
 ): KubernetesResource {
+  warnOfInvalidTimeout(name, object);
   const secret = object.apiVersion === "v1" && object.kind === "Secret";
   return withoutStackTraces(
     () =>
@@ -54,6 +55,15 @@ export function registerObject(
           ...options,
         },
       ),
+  );
+}
+
+/** The provider ignores such a value silently. */
+function warnOfInvalidTimeout(name: string, object: ObjectArgs): void {
+  const value = object.metadata.annotations?.[TIMEOUT];
+  if (typeof value !== "string" || annotatedTimeout(object)) return;
+  void pulumi.log.warn(
+    `${name}: ${TIMEOUT} is "${value}", which is not a valid timeout\n  fix: set a positive number of seconds, such as "7200"`,
   );
 }
 

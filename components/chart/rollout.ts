@@ -21,14 +21,20 @@ const awaitedTypes = ["kubernetes:apps/v1:Deployment", "kubernetes:apps/v1:State
 export function awaitRollouts(
   flags: () => Promise<string[]> = async () => [],
 ): pulumi.ResourceTransformation {
+  // Hooks do not receive their resource's options.
+  const updateTimeouts = new Map<string, string | undefined>();
+  const wait = async (workload: KubeObject): Promise<void> => {
+    const timeout = updateTimeouts.get(keyOf(workload)) ?? timeouts(workload)!.update!;
+    await awaitRollout(workload, timeout, await flags());
+  };
   const hook = new pulumi.ResourceHook("pods-are-replaced", async ({ newInputs }) => {
     const workload = newInputs as KubeObject;
-    if (isAwaited(workload)) await awaitRollout(workload, await flags());
+    if (isAwaited(workload)) await wait(workload);
   });
   // Pulumi records a change before that hook runs, so an update that is repeated after a failure or a kill skips it.
   const guard = new pulumi.ResourceHook("rollouts-are-complete", async ({ newInputs }) => {
     for (const deployment of await deploymentsOf(newInputs as KubeObject, await flags()))
-      await awaitRollout(deployment, await flags());
+      await wait(deployment);
   });
   return ({ type, props, opts }) => {
     if (isContractMigration(props)) {
@@ -36,10 +42,14 @@ export function awaitRollouts(
       return { props, opts: { ...opts, hooks: { ...opts.hooks, beforeCreate } } };
     }
     if (!awaitedTypes.includes(type)) return undefined;
+    updateTimeouts.set(keyOf(props), opts.customTimeouts?.update);
     const afterUpdate = [...(opts.hooks?.afterUpdate ?? []), hook];
     return { props, opts: { ...opts, hooks: { ...opts.hooks, afterUpdate } } };
   };
 }
+
+const keyOf = ({ kind, metadata }: Partial<KubeObject>): string =>
+  JSON.stringify([kind, metadata?.namespace, metadata?.name]);
 
 const isContractMigration = ({ kind, metadata }: Partial<KubeObject>): boolean =>
   kind === "Job" && metadata?.labels?.["app.kubernetes.io/component"] === "db-contract";
@@ -58,15 +68,11 @@ function isAwaited({ metadata: { annotations = {} }, spec }: KubeObject): boolea
   return !isManual && annotations["pulumi.com/skipAwait"] !== "true" && !annotations[WAIT_FOR];
 }
 
-async function awaitRollout(workload: KubeObject, flags: string[]): Promise<void> {
+async function awaitRollout(workload: KubeObject, timeout: string, flags: string[]): Promise<void> {
   const name = `${workload.kind.toLowerCase()}/${workload.metadata.name}`;
   const status = ["rollout", "status", name, `--namespace=${workload.metadata.namespace}`];
   try {
-    await execute("kubectl", [
-      ...(await withContext(flags)),
-      ...status,
-      `--timeout=${timeouts(workload)!.update}`,
-    ]);
+    await execute("kubectl", [...(await withContext(flags)), ...status, `--timeout=${timeout}`]);
   } catch (error) {
     throw new UserError(`the rollout of ${name} did not finish`, {
       why: (error as { stderr?: string }).stderr?.trim() || messageOf(error),

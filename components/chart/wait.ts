@@ -20,6 +20,9 @@ export const REPLACE_UNREADY = "pulumi.com/replaceUnready";
  */
 export const DELETION = "pulumi.com/deletionPropagationPolicy";
 
+/** Annotation of Pulumi's Kubernetes provider, which reads it only if the resource has no `customTimeouts`. */
+export const TIMEOUT = "pulumi.com/timeoutSeconds";
+
 /** When custom resources are ready, by `group/kind`. The provider waits for built-in kinds by itself. */
 const CONDITIONS: Record<string, string[]> = {
   "apiextensions.k8s.io/CustomResourceDefinition": ["condition=Established"],
@@ -82,12 +85,20 @@ function injectedBundles(object: Awaited): string[] {
 export function timeouts(object: Awaited): CustomTimeouts | undefined {
   const minutes = MINUTES[key(object)];
   if (minutes === undefined) return undefined;
+  const annotated = annotatedTimeout(object);
+  if (annotated) return { create: annotated, update: annotated, delete: annotated };
   const ending = minutesToEnd(object);
   return {
     create: `${minutes}m`,
     update: `${minutes + ending + (object.kind === "DaemonSet" ? BATCH_MINUTES : 0)}m`,
     ...(ending > 0 ? { delete: `${minutes + ending}m` } : {}),
   };
+}
+
+/** The annotation's value as a duration, if it is a valid one. */
+export function annotatedTimeout(object: Awaited): string | undefined {
+  const seconds: unknown = object.metadata?.annotations?.[TIMEOUT];
+  return typeof seconds === "string" && /^[1-9]\d{0,8}$/.test(seconds) ? `${seconds}s` : undefined;
 }
 
 /** What the pods before have to end their work, where the new ones wait for that. Those above have a minute. */

@@ -184,6 +184,19 @@ test("a chart is prepared once what waits for nothing is made, whatever pods sti
   assert.deepEqual(kinds, ["ConfigMap", "HelmChart", "ServiceAccount"]);
 });
 
+test("a patch sets a Job's timeout, and an invalid one causes a warning", async (context) => {
+  const warn = context.mock.method(pulumi.log, "warn", async () => {});
+  const timeoutWith = async (seconds: string) => {
+    const patch = { metadata: { annotations: { "pulumi.com/timeoutSeconds": seconds } } };
+    await register([object("Job", "job")], { patches: [{ target: { kind: "Job" }, patch }] });
+    return find("nova/Job/cloud/job").request.getCustomtimeouts().getCreate();
+  };
+  assert.equal(await timeoutWith("7200"), "7200s");
+  assert.equal(warn.mock.callCount(), 0);
+  assert.equal(await timeoutWith("2h"), "30m");
+  assert.match(warn.mock.calls[0]!.arguments[0], /job: .* is "2h".*\n.*fix: .*seconds/);
+});
+
 test("waits, timeouts and retention are set by kind", async () => {
   const keep = { metadata: { annotations: { "helm.sh/resource-policy": "keep" } } };
   const vhost = { ...object("Vhost", "v"), apiVersion: "rabbitmq.com/v1beta1" };

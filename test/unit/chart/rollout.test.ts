@@ -34,16 +34,16 @@ after(() => {
 });
 
 /** Runs the hooks of an updated workload, and returns kubectl's arguments if it was called. */
-async function update(kind: string, spec = {}, metadata = {}) {
+async function update(kind: string, spec = {}, metadata = {}, opts = {}) {
   rmSync(asked, { force: true });
-  const given = { type: `kubernetes:apps/v1:${kind}`, props: {}, opts: {} };
-  const hooks = transform(given as pulumi.ResourceTransformationArgs)?.opts.hooks?.afterUpdate ?? [];
   const newInputs = {
     apiVersion: "apps/v1",
     kind,
     metadata: { name: "it", namespace: "ns", ...metadata },
     spec,
   };
+  const given = { type: `kubernetes:apps/v1:${kind}`, props: newInputs as object, opts };
+  const hooks = transform(given as pulumi.ResourceTransformationArgs)?.opts.hooks?.afterUpdate ?? [];
   for (const hook of hooks as pulumi.ResourceHook[])
     await hook.callback({ newInputs } as unknown as pulumi.ResourceHookArgs);
   return existsSync(asked) ? readFileSync(asked, "utf8").trim() : undefined;
@@ -58,6 +58,13 @@ test("An update waits for the rollouts of Deployments and StatefulSets", async (
 test("The wait includes a long grace period", async () => {
   const template = { spec: { terminationGracePeriodSeconds: 3600 } };
   assert.match((await update("StatefulSet", { template }))!, /--timeout=79m$/);
+});
+
+test("A timeout in the resource's options or its annotation replaces the default", async () => {
+  const annotations = { "pulumi.com/timeoutSeconds": "7200" };
+  const opts = { customTimeouts: { update: "3h" } };
+  assert.match((await update("Deployment", {}, { annotations }, opts))!, /--timeout=3h$/);
+  assert.match((await update("Deployment", {}, { annotations }))!, /--timeout=7200s$/);
 });
 
 test("Manual rollouts, and those with a wait of their own, are not awaited", async () => {

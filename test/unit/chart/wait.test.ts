@@ -36,6 +36,16 @@ test("slow kinds get more than ten minutes", () => {
   assert.equal(timeouts(object("ConfigMap", "a")), undefined);
 });
 
+test("the provider's timeout annotation replaces a default, unless it is invalid", () => {
+  const job = (seconds: string) => ({
+    ...object("Job", "a"),
+    metadata: { name: "a", annotations: { "pulumi.com/timeoutSeconds": seconds } },
+  });
+  assert.deepEqual(timeouts(job("7200")), { create: "7200s", update: "7200s", delete: "7200s" });
+  for (const invalid of ["2h", "", "0", "-1", "1.5", "9".repeat(12)])
+    assert.deepEqual(timeouts(job(invalid)), { create: "30m", update: "30m" }, invalid);
+});
+
 test("pods that may take long to end are waited for, where the new ones are", () => {
   const spec = { template: { spec: { terminationGracePeriodSeconds: 3615 } } };
   assert.deepEqual(timeouts(object("StatefulSet", "a", { spec })), {
