@@ -9,6 +9,7 @@ Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.
        restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
 """
 
+import errno
 import json
 import os
 import pathlib
@@ -27,7 +28,21 @@ import backup_store
 
 
 def save(folder: str, why: str) -> None:
-    if backup_save.save(pathlib.Path(folder), why) and "KEEP_POINTS" in os.environ:
+    work = pathlib.Path(folder)
+    try:
+        point = backup_save.save(work, why)
+    except OSError as error:
+        if error.errno != errno.ENOSPC:
+            raise
+        # Otherwise a full volume would stay full, whatever the retention is.
+        prune()
+        point = backup_save.save(work, why)
+    if point:
+        prune()
+
+
+def prune() -> None:
+    if "KEEP_POINTS" in os.environ:
         backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
 
 

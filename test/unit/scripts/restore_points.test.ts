@@ -52,6 +52,8 @@ interface Options {
   env?: Record<string, string>;
   /** Whether nothing more fits into the volume. */
   full?: boolean;
+  /** How many backups fit into the volume. */
+  capacity?: number;
   withoutGpg?: boolean;
   /** Lines of Python that stand for a while of waiting; what they raise ends the program. */
   meanwhile?: string;
@@ -59,7 +61,7 @@ interface Options {
 
 async function restorePoints(
   args: string[],
-  { env, full, withoutGpg, meanwhile, ...configuration }: Options = {},
+  { env, full, capacity, withoutGpg, meanwhile, ...configuration }: Options = {},
 ): Promise<RunResult> {
   const file = join(folder, "backup.json");
   const all = {
@@ -71,10 +73,12 @@ async function restorePoints(
     "import keys, time, backup_store, restore_points",
     `keys.kubernetes_api.ACCOUNT = ${JSON.stringify(server.account)}`,
     `backup_store.CONFIGURATION = ${JSON.stringify(file)}`,
-    ...(full
+    ...(full || capacity
       ? [
           "import errno, os",
-          "def fsync(_): raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))",
+          "def fsync(_):",
+          `  if len(os.listdir(${JSON.stringify(folders.points)})) > ${capacity ?? 0}:`,
+          "    raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))",
           "os.fsync = fsync",
         ]
       : []),
@@ -323,6 +327,25 @@ test("a volume that is full or away is named with a way out, and keeps what it h
     assert.match(stderr, reason);
   }
   assert.deepEqual(readdirSync(folders.points), [point]);
+});
+
+test("A full volume is pruned to make room, but no further than the retention allows", { skip }, async () => {
+  const old = [await save({}, 30), await save({}, 20), await save({}, 10)];
+  const points = () => readdirSync(folders.points).sort();
+  const saveKeeping = (points: number) => {
+    writeFileSync(join(folders.work, "databases.tsv"), "keystone\t1024\n");
+    writeFileSync(join(folders.work, "databases.sql.zst"), dump);
+    const env = { KEEP_POINTS: `${points}`, KEEP_DAYS: "1" };
+    return restorePoints(["save", folders.work, "by hand"], { env, capacity: 3 });
+  };
+  assert.match((await saveKeeping(3)).stderr, /No space left/);
+  assert.deepEqual(points(), old);
+
+  const { code, stderr } = await saveKeeping(2);
+  assert.equal(code, 0, stderr);
+  const [kept, added, ...others] = points();
+  assert.deepEqual([kept, others], [old[2], []]);
+  assert.ok(added! > kept!);
 });
 
 /** Writes a dump and parts of its log, as follow-databases.sh does. */
