@@ -3,7 +3,7 @@ import { type Checked, type Config, config } from "../../../releases/catalogue/t
 import { type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { keysPod } from "../../service/keys";
-import { environment } from "../../service/program";
+import { environment, pythonCommand } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { endpoints } from "./definition";
 
@@ -56,7 +56,7 @@ export function barbican({
     cronJobs: {
       "db-clean": {
         schedule: "20 2 * * *",
-        command: [manage, "clean", "--min-days", `${purgeAfterDays}`, "--soft-delete-expired-secrets"],
+        command: pythonCommand("barbican_purge.py", `${purgeAfterDays}`),
       },
     },
     config: config("barbican", {
