@@ -12,6 +12,8 @@ interface Cloud {
   nodes: Record<string, number>;
   /** Compute node -> state of its service in Nova. */
   services: Record<string, "up" | "down">;
+  /** Compute node whose service is disabled -> its instances. */
+  disabled?: Record<string, string[]>;
   /** Those that Masakari knows, in the segment `nodes`. */
   hosts?: Record<string, Host>;
 }
@@ -53,8 +55,12 @@ sys.modules.update({"keystoneauth1": client, "keystoneauth1.adapter": client.ada
 sys.modules["own_user"] = Module()
 sys.modules["kubernetes_api"] = Module(call=lambda path: {"items": [node(*one) for one in cloud["nodes"].items()]})
 import lost_nodes
-services = [{"host": host, "state": state} for host, state in cloud["services"].items()]
-lost_nodes.watch(Masakari(), Module(get=lambda path, params: answer({"services": services})), now)
+disabled = cloud.get("disabled", {})
+services = [{"host": host, "state": state, "status": "disabled" if host in disabled else "enabled"}
+            for host, state in cloud["services"].items()]
+def nova_get(path, params):
+    return answer({"servers": disabled[params["host"]]} if path == "/servers" else {"services": services})
+lost_nodes.watch(Masakari(), Module(get=nova_get), now)
 print(json.dumps(Masakari.said))`;
   const { code, stdout, stderr } = await python(["-c", script, programs, JSON.stringify(cloud)]);
   assert.equal(code, 0, stderr);
@@ -86,6 +92,23 @@ test(
       hosts: { "without-kubelet": {}, "without-queue": {}, restarted: {} },
     });
     assert.deepEqual(said, []);
+  },
+);
+
+test(
+  "A drained node may reboot, but a disabled one with instances is still protected",
+  { skip },
+  async () => {
+    const said = await told({
+      nodes: { drained: 600, busy: 600 },
+      services: { drained: "down", busy: "down" },
+      disabled: { drained: [], busy: ["web"] },
+      hosts: { drained: {}, busy: {} },
+    });
+    assert.deepEqual(
+      said.map(([, , { notification }]) => notification.hostname),
+      ["busy"],
+    );
   },
 );
 
