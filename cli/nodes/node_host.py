@@ -68,15 +68,29 @@ class Host:
                 return None
             raise
 
+    def _unfinished_migrations(self) -> list[Json]:
+        """Of the newest 1,000 from or to the node, newest first."""
+        if not self.cloud.has("compute"):
+            return []
+        history = self.cloud.compute.get("/os-migrations", host=self.name)["migrations"]
+        return [one for one in history if one["status"] not in ENDED]
+
+    def _stale_migrations(self, instances: list[Json]) -> list[Json]:
+        """Those whose instances no longer need the node. Nova refuses to delete its service while they are unfinished."""
+        needed = {instance["id"] for instance in instances}
+        return [
+            {"id": one["uuid"], "instance": one["instance_uuid"], "status": one["status"]}
+            for one in self._unfinished_migrations()
+            if one["instance_uuid"] not in needed
+        ]
+
     def instances(self) -> list[Json]:
         """Those that need the node, each with its next step or with what blocks it."""
         if not self.cloud.has("compute"):
             return []
-        compute = self.cloud.compute
-        # The newest 1,000. Read first, so that an instance that arrives meanwhile is in one of the lists.
-        history = compute.get("/os-migrations", host=self.name)["migrations"]
-        migrations = {one["instance_uuid"]: one for one in reversed(history) if one["status"] not in ENDED}
-        servers = compute.list("/servers/detail", "servers", all_tenants=True, host=self.name)
+        # Read first, so that an instance that arrives meanwhile is in one of the lists.
+        migrations = {one["instance_uuid"]: one for one in reversed(self._unfinished_migrations())}
+        servers = self.cloud.compute.list("/servers/detail", "servers", all_tenants=True, host=self.name)
         for instance_id in {*migrations, *self.failures} - {server["id"] for server in servers}:
             server = self.read_instance(instance_id)
             if not server:
@@ -114,13 +128,15 @@ class Host:
         others = [record for record in services + agents if record["host"] != self.name and is_up(record)]
         service = next(iter(self._own(services)), None)
         is_foreign = service and service["status"] == "disabled" and service["disabled_reason"] != REASON
+        instances = self.instances()
         return {
             "service": service and {
                 "isUp": is_up(service),
                 "disabledByOthers": (service["disabled_reason"] or "no reason given") if is_foreign else None,
             },
             "agents": [agent["binary"] for agent in self._own(agents)],
-            "instances": self.instances(),
+            "instances": instances,
+            "staleMigrations": self._stale_migrations(instances),
             "hasOtherHypervisor": any(record.get("status") == "enabled" for record in others),
             "hasOtherGateway": any(record.get("agent_type") == "OVN Controller Gateway agent" for record in others),
         }

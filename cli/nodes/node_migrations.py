@@ -38,6 +38,9 @@ def run_step(host: Host, instance: Json, timeout: int) -> None:
     if step == "wait":
         settle(host, instance, timeout)
         return
+    # Nova refuses during a task, such as a snapshot. The next pass waits for it.
+    if server[TASK]:
+        return
     request = host.cloud.compute.post(f"{path}/action", REQUESTS[step]).headers["x-openstack-request-id"]
     server = settle(host, instance, timeout)
     if not server or (server[HOST] != host.name and server["status"] != "ERROR"):

@@ -18,6 +18,7 @@ export interface Host {
   service: { isUp: boolean; disabledByOthers: string | null } | null;
   agents: string[];
   instances: Instance[];
+  staleMigrations: { id: string; instance: string; status: string }[];
   hasOtherHypervisor: boolean;
   hasOtherGateway: boolean;
 }

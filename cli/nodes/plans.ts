@@ -75,8 +75,12 @@ export const removePlan: Planner = (node, openstack) => {
           "no label of its own selects the node's agents; drain it, delete its Node, and run this command again",
         ]
       : [];
+  if (node.service) blockers.push(...node.staleMigrations.map(describeStale));
   return join(instancePlan(node, openstack), networkStays ? {} : gatewayPlan(node), { steps, blockers });
 };
+
+const describeStale = ({ id, instance, status }: Host["staleMigrations"][number]): string =>
+  `migration ${id} of instance ${instance} is still "${status}" in Nova; see docs/node-maintenance.md#remove-a-node`;
 
 const join = (...plans: Partial<Plan>[]): Plan => ({
   steps: plans.flatMap(({ steps = [] }) => steps),

@@ -14,6 +14,7 @@ const node: NodeState = {
   service: { isUp: true, disabledByOthers: null },
   agents: ["ovn-controller"],
   instances: [{ id: "1", name: "web\n\x1b[2J", status: "ACTIVE", step: "live-migrate" }],
+  staleMigrations: [],
   hasOtherHypervisor: true,
   hasOtherGateway: true,
   gatewayPorts: ["cr-lrp-1"],
@@ -41,6 +42,19 @@ test("A plan is blocked if instances or gateways have nowhere to go", () => {
     assert.match(blockers({ service: { isUp: false, disabledByOthers: null } }), /evacuate/);
   }
   assert.match(undrainPlan({ ...node, isReady: false }, openstack).blockers.join(), /not ready/);
+});
+
+test("A stale migration blocks a removal, but not a drain", () => {
+  const crashed = {
+    ...node,
+    instances: [],
+    staleMigrations: [{ id: "m", instance: "i", status: "running" }],
+  };
+  assert.match(
+    removePlan(crashed, openstack).blockers.join(),
+    /^migration m of instance i is still "running"/,
+  );
+  assert.deepEqual(drainPlan(crashed, openstack).blockers, []);
 });
 
 test("No pod is replaced and no label removed under an instance that has arrived since the plan", async () => {

@@ -1,0 +1,62 @@
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { project } from "../../../lib/paths";
+import { programs, python, skip } from "../scripts/python";
+
+const prelude = `
+import json, sys
+from unittest.mock import MagicMock
+sys.modules["keystoneauth1"] = sys.modules["keystoneauth1.session"] = MagicMock()
+import node_host, node_migrations
+cloud = MagicMock()
+host = node_host.Host(cloud, "compute-7")
+def server(id, on="compute-7", task=None):
+    return {"id": id, "name": id, "status": "ACTIVE", node_host.HOST: on, node_host.TASK: task}
+`;
+
+/** Runs a script of `genestack node` against a mock of the APIs, and returns its variable `result`. */
+async function resultOf(script) {
+  const env = { PYTHONPATH: `${programs}:${join(project, "cli/nodes")}` };
+  const { code, stdout, stderr } = await python(
+    ["-c", `${prelude}${script}\nprint(json.dumps(result))`],
+    env,
+  );
+  assert.equal(code, 0, stderr);
+  return JSON.parse(stdout.trim().split("\n").at(-1));
+}
+
+test("A drain waits for a snapshot that began after its listing, and then migrates", { skip }, async () => {
+  const result = await resultOf(`
+state, reads, posts = server("web"), [], []
+def get(path, **_):
+    if path == "/os-migrations":
+        return {"migrations": []}
+    reads.append(path)
+    state[node_host.TASK] = "image_uploading" if len(reads) < 3 else None
+    return {"server": dict(state)}
+def post(path, body):
+    posts.append([*body, state[node_host.TASK]])
+    state[node_host.HOST] = "compute-8"
+    return MagicMock()
+cloud.compute.get, cloud.compute.post = get, post
+cloud.compute.list = lambda *_, host, **__: [dict(state)] if state[node_host.HOST] == host else []
+node_migrations.migrate_all(host, 60)
+result = {"posts": posts, "failures": host.failures}`);
+  assert.deepEqual(result, { posts: [["os-migrateLive", null]], failures: {} });
+});
+
+test("An unfinished migration is stale once its instance rests on another node", { skip }, async () => {
+  const result = await resultOf(`
+statuses = {"evacuated": "running", "moving": "running", "moved": "completed"}
+answers = {
+    "/os-services": {"services": []},
+    "/os-migrations": {"migrations": [{"uuid": f"of-{id}", "instance_uuid": id, "status": status} for id, status in statuses.items()]},
+    "/servers/evacuated": {"server": server("evacuated", on="compute-8")},
+}
+cloud.compute.get = lambda path, **_: answers[path]
+cloud.compute.list = lambda *_, **__: [server("moving", task="migrating")]
+cloud.network.get = lambda _: {"agents": []}
+result = host.state()["staleMigrations"]`);
+  assert.deepEqual(result, [{ id: "of-evacuated", instance: "evacuated", status: "running" }]);
+});
