@@ -5,6 +5,7 @@ import {
   serviceColumns,
   serviceQuery,
 } from "../../service/metrics";
+import { capacityMetrics } from "./capacity-metrics";
 
 const instanceColumns = ["vm_state", "task_state", "deleted", "created_at", "updated_at"];
 
@@ -16,8 +17,10 @@ export const metrics = (serviceDownTime?: number): DatabaseMetrics => ({
     "nova.services": [...serviceColumns, "last_seen_up", "forced_down"],
     "nova.instances": instanceColumns,
     "nova_cell0.instances": instanceColumns,
+    ...capacityMetrics.columns,
   },
   queries: {
+    ...capacityMetrics.queries,
     service_up: serviceQuery(
       "nova.services",
       `forced_down IS NOT TRUE AND ${hasHeartbeat("last_seen_up", serviceDownTime)}`,

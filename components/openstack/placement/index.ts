@@ -5,7 +5,6 @@ import type { InstallContext } from "../../service/install-context";
 import { environment } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { endpoints } from "./definition";
-import { metrics } from "./metrics";
 
 /** `Given` is inferred: the configuration as it is written. */
 export type PlacementArgs<Given = {}> = OpenStackServiceArgs<Checked<"placement", Given>>;
@@ -26,7 +25,6 @@ export const placement = {
   catalog: [{ type: endpoints.api.type, name: "placement", workload: "api" }],
   needsAdmin: false,
   databases: { placement: "placement_database" },
-  metrics,
   workloads: { api: wsgi("placement.wsgi:init_application", { port: endpoints.api.port, health: "/" }) },
   checksUpgrades: true,
   migrations: { "db-sync": [`${environment}/bin/placement-manage`, "db", "sync"] },
