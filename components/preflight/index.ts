@@ -9,6 +9,7 @@ import { checkDomain } from "./domain";
 import type { Finding } from "./finding";
 import { checkWays } from "./gateway";
 import { imageFindings } from "./images";
+import { lostNodeWarnings } from "./lost-nodes";
 import { checkMonitoring } from "./monitoring";
 import { checkNetworkPlugin } from "./network-plugin";
 import { checkNodes } from "./nodes";
@@ -93,9 +94,10 @@ export async function preflight(
     void pulumi.log.warn(plainTextWarning);
   const cluster = flags && (await reachable(chosen, flags));
   const isFirst = !cluster || cluster.claims.length === 0;
-  if (cluster && !isFirst)
-    for (const warning of await unwatchedWarnings(chosen.settings, kubectlWith(flags)))
-      void pulumi.log.warn(warning);
+  if (cluster && !isFirst) {
+    const unwatched = await unwatchedWarnings(chosen.settings, kubectlWith(flags));
+    for (const warning of [...unwatched, ...lostNodeWarnings(cluster.nodes)]) void pulumi.log.warn(warning);
+  }
   const findings = await (cluster ? findingsOn(cluster, chosen) : imageFindings(chosen.settings));
   const blocks = ({ blocks }: Finding) =>
     blocks === "every update" || (isFirst && isPrepared && blocks === "a first update");
