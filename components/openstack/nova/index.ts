@@ -177,6 +177,7 @@ export function nova(args: NovaSurroundings) {
   const machines = args.bareMetal ? bareMetal(region, keystone.internalUrl, computeFiles) : undefined;
   const isLibvirt = compute.driver === "libvirt";
   const vnc = args.config?.["nova.conf"]?.vnc;
+  const logLevels = args.config?.["nova.conf"]?.DEFAULT?.default_log_levels;
   const vencrypt = isLibvirt && usesVencrypt(vnc);
   const agents = computeWorkloads(compute, computeGroups, computeFiles, vencrypt);
   const certified =
@@ -225,7 +226,9 @@ export function nova(args: NovaSurroundings) {
         files: ["nova.conf", schedulerFile],
         ...afterConductor,
       }),
-      ...(console === "novnc" ? { novncproxy: novncproxy(vencrypt ? vencryptClient(vnc) : {}) } : {}),
+      ...(console === "novnc"
+        ? { novncproxy: novncproxy(vencrypt ? vencryptClient(vnc) : {}, logLevels) }
+        : {}),
       ...agents,
       ...certified?.workloads,
       ...machines?.workloads,
@@ -313,7 +316,10 @@ export function nova(args: NovaSurroundings) {
 }
 
 /** A process for each screen that is looked at, which reads the cell's database to see whether it may. */
-function novncproxy({ env = [], volumes }: Pick<Workload, "env" | "volumes">): Workload {
+function novncproxy(
+  { env = [], volumes }: Pick<Workload, "env" | "volumes">,
+  logLevels: readonly string[] = ["amqp=WARN", "sqlalchemy=WARN", "stevedore=WARN"],
+): Workload {
   return {
     command: (_, port = novnc.port) => [
       `${environment}/bin/nova-novncproxy`,
@@ -329,7 +335,7 @@ function novncproxy({ env = [], volumes }: Pick<Workload, "env" | "volumes">): W
       // At INFO, websockify logs each URL with its token. The option replaces oslo.log's whole list.
       {
         name: environmentName("DEFAULT", "default_log_levels"),
-        value: "nova.console.websocketproxy=WARN,amqp=WARN,sqlalchemy=WARN,stevedore=WARN",
+        value: ["nova.console.websocketproxy=WARN", ...logLevels].join(),
       },
     ],
     volumes,

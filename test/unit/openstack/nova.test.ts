@@ -359,3 +359,12 @@ test("QEMU requires the stack's console certificate only if the proxy presents i
     assert.equal(variables(novncproxy!).includes("OS_VNC__VENCRYPT_CLIENT_KEY"), expected);
   }
 });
+
+test("The console proxy keeps the configured log levels, and still logs no tokens", () => {
+  const config = { "nova.conf": { DEFAULT: { default_log_levels: ["nova=DEBUG"] } } };
+  const { env } = valuesOf({ config }).workloads.novncproxy;
+  assert.equal(
+    env.find(({ name }) => name === "OS_DEFAULT__DEFAULT_LOG_LEVELS").value,
+    "nova.console.websocketproxy=WARN,nova=DEBUG",
+  );
+});
