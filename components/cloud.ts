@@ -3,7 +3,7 @@ import { deferred } from "../lib/deferred";
 import { type Footprint, footprintOf } from "../settings/footprints";
 import type { Settings } from "../settings/schema";
 import { checkTogether } from "../settings/together";
-import { awaitRollouts } from "./chart";
+import { awaitRollouts, type KubeObject } from "./chart";
 import { bindCluster, type Target } from "./cluster/bind";
 import { cloudType } from "./cluster/deployed";
 import { guardDestroy } from "./cluster/destroy-guard";
@@ -19,7 +19,7 @@ import { installOperators } from "./install/operators";
 import { placePods } from "./install/place-pods";
 import { installCache, installDatabase, installQueue } from "./install/servers";
 import { installServices } from "./install/services";
-import { type Cluster, fixedVolumes } from "./preflight";
+import { type Cluster, fixedVolumes, rerunSupersededJobs } from "./preflight";
 import { warnOfBrokenRules } from "./production-rules";
 
 export interface CloudArgs {
@@ -113,8 +113,16 @@ function transformations(
     pullImages(settings),
     placePods(settings, priorityClassName),
     ...(settings.footprint === "base" ? [warnOfBrokenRules] : []),
+    rerunSupersededJobs(jobsOf(checked)),
   ];
 }
+
+/** The cloud itself reports a failed check. */
+const jobsOf = (checked: Promise<Cluster | undefined>): Promise<KubeObject[]> =>
+  checked.then(
+    (cluster) => cluster?.jobs ?? [],
+    () => [],
+  );
 
 /** False only if the cluster is known to have no volume of the cloud. */
 const mayHaveData = (checked: Promise<Cluster | undefined>): Promise<boolean> =>

@@ -40,6 +40,8 @@ export interface Cluster {
   /** Keys of the Secret that belongs to the bucket with restore points; none where there is no such bucket, or Secret. */
   backupKeys: string[];
   migrations: Migration[];
+  /** All Jobs of the cloud. */
+  jobs?: KubeObject[];
   /** Problems with `genestack:ceph`. They are found while reading, so that no keyring is kept. */
   ceph?: Finding[];
   /** Whether we may make definitions and roles, as only an administrator of the cluster may. */
@@ -72,6 +74,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     pending,
     backupKeys,
     migrations,
+    jobs,
     prometheusOperator,
     may,
   ] = await Promise.all([
@@ -98,6 +101,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     apis.includes("cert-manager.io") ? readPending(kubectl) : {},
     backup.target?.type === "s3" ? keysIn(kubectl, backup.target.secret) : [],
     items(kubectl, "jobs", "--namespace=openstack", `--selector=${migrationSelector}`).then(migrationsOf),
+    items(kubectl, "jobs", "--namespace=openstack", "--selector=app.kubernetes.io/part-of=genestack"),
     monitoring.enabled && apis.includes("monitoring.coreos.com")
       ? readPrometheusOperator(kubectl)
       : undefined,
@@ -117,7 +121,9 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     certManagers: certManagers.map(({ metadata }) => metadata.namespace ?? ""),
     certificates,
     pendingCertificates: pending,
-    ...{ backupKeys, migrations },
+    backupKeys,
+    migrations,
+    jobs,
     ceph: [
       ...(await keyringFindings(settings, kubectl)),
       ...(await instanceDiskFindings(settings, daemonSets, kubectl)),

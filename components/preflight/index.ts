@@ -21,6 +21,7 @@ import { checkTables, checkUpgradePaths } from "./tables";
 
 export { type Cluster, readCluster } from "./cluster";
 export { fixedVolumes } from "./storage";
+export { rerunSupersededJobs } from "./superseded-jobs";
 export type { Finding } from "./finding";
 
 /** All that the cluster lacks for a cloud with these settings. */

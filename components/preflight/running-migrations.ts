@@ -2,10 +2,10 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Kubectl } from "../../lib/kubectl";
 import { waiter } from "../../lib/wait";
 import type { KubeObject } from "../chart";
+import { schemaJobs } from "./tables";
 
-/** Jobs that change a schema. Data migrations commit in batches, and resume after an interruption. */
-const selector =
-  "app.kubernetes.io/part-of=genestack,app.kubernetes.io/component in (api-db-sync,db-sync,db-contract,storage-init)";
+/** Not data migrations, which commit in batches and resume after an interruption. */
+const selector = `app.kubernetes.io/part-of=genestack,app.kubernetes.io/component in (${schemaJobs.join()})`;
 
 const ifStuck =
   "If a migration is stuck, read its log, and stop it with `kubectl delete -n openstack job/NAME`";

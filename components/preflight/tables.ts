@@ -19,6 +19,9 @@ export interface Migration {
 export const migrationSelector =
   "app.kubernetes.io/part-of=genestack,app.kubernetes.io/component in (db-sync,api-db-sync)";
 
+/** Components of all Jobs that change a schema, including those that run after the first migration. */
+export const schemaJobs = ["api-db-sync", "db-sync", "db-contract", "storage-init"];
+
 export const serviceOfJob = ({ metadata }: KubeObject): string => metadata.labels!["app.kubernetes.io/name"]!;
 
 /** Undefined where the image's tag does not say. */
@@ -29,9 +32,9 @@ export const releaseOfJob = ({ spec }: KubeObject): string | undefined =>
 export const hasStarted = ({ spec, status }: KubeObject): boolean =>
   Boolean(status?.completionTime || status?.ready || status?.failed || spec.suspend);
 
-const componentOf = ({ metadata }: KubeObject): string | undefined =>
+export const componentOf = ({ metadata }: KubeObject): string | undefined =>
   metadata.labels?.["app.kubernetes.io/component"];
-const createdAt = ({ metadata }: KubeObject): string => String(metadata.creationTimestamp);
+export const createdAt = ({ metadata }: KubeObject): string => String(metadata.creationTimestamp);
 
 /** A Job that a killed update left behind says nothing once a later run of the same migration has succeeded. */
 const isSuperseded = (job: KubeObject, jobs: KubeObject[]): boolean =>

@@ -75,7 +75,12 @@ export function mariadb(user: string, password: string, sql: string): Promise<Ru
 export const sql = (statement: string): Promise<string> => rootSql(statement, { timeout: 60 });
 
 /** A pulumi command, with settings beside those of the stack's file; the file itself stays as it is. */
-export async function pulumi(args: string[], overlay: Overlay = {}, stack = "aio"): Promise<RunResult> {
+export async function pulumi(
+  args: string[],
+  overlay: Overlay = {},
+  stack = "aio",
+  line?: (text: string) => void,
+): Promise<RunResult> {
   const folder = join(project, ".genestack", "test");
   mkdirSync(folder, { recursive: true });
   const config = join(folder, `Pulumi.${stack}.yaml`);
@@ -83,7 +88,7 @@ export async function pulumi(args: string[], overlay: Overlay = {}, stack = "aio
   const file = parse(readFileSync(config, "utf8")) as { config: Overlay };
   writeFileSync(config, stackYaml({ ...file, config: { ...file.config, ...overlay } }));
   const all = [...args, "--stack", stack, "--config-file", config, "--non-interactive"];
-  return attempt("pulumi", all, { cwd: project, timeout: 900 });
+  return attempt("pulumi", all, { cwd: project, timeout: 900, line });
 }
 
 /** `pulumi up` that must succeed; gives the counts of its changes, such as {same: 180, update: 1}. */
