@@ -15,7 +15,7 @@ import { checkNetworkPlugin } from "./network-plugin";
 import { checkNodes } from "./nodes";
 import { unwatchedWarnings } from "./operators";
 import { releaseWarnings } from "./releases";
-import { awaitRunningMigrations } from "./running-migrations";
+import { awaitRunningJobs } from "./running-jobs";
 import { checkStorage } from "./storage";
 import { checkTables, checkUpgradePaths } from "./tables";
 
@@ -110,7 +110,7 @@ export async function preflight(
   // A cloud that runs has been told.
   if (isFirst && findings.length > 0)
     void pulumi.log.warn(`some requirements are not met: ${textOf(findings)}`);
-  if (cluster && !pulumi.runtime.isDryRun()) await awaitRunningMigrations(kubectlWith(flags, 60));
+  if (cluster && !pulumi.runtime.isDryRun()) await awaitRunningJobs(kubectlWith(flags, 60));
   return cluster;
 }
 

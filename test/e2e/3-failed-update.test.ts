@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { findCronJob, runJob } from "../../cli/jobs";
 import { buildImages } from "../../images";
 import { pushImages } from "../../local/node/registry";
 import { eventually, kubectl, kubectlJson, namespace, pulumi, up } from "../support/cloud";
@@ -39,7 +40,7 @@ test("An update that is repeated after a timeout lets the running migration fini
 
   let ended;
   const repeated = await pulumi(update, overlay, "aio", (line) => {
-    if (line.includes(`migrations of an earlier update: ${metadata.name}`))
+    if (line.includes(`changing the databases: ${metadata.name}`))
       ended ??= kubectl("exec", ...job, "-c", "db-sync", "--", "touch", "/tmp/end");
   });
   await ended;
@@ -48,6 +49,28 @@ test("An update that is repeated after a timeout lets the running migration fini
     (await placementMigrations()).map(({ metadata, status }) => [metadata.uid, status.succeeded]),
     [[metadata.uid, 1]],
   );
+});
+
+test("An update waits for a running restore", async () => {
+  // The other containers do nothing once this file exists.
+  const finished = "/var/lib/backup/finished";
+  const restore = runJob(await findCronJob("backup-direct-restore"), ({ initContainers }) => {
+    initContainers[1].command = ["timeout", "600", "sh", "-c", `until [ -e ${finished} ]; do sleep 1; done`];
+  });
+  const { metadata } = await eventually("the restore", 120, async () => {
+    const selector = "app.kubernetes.io/component=direct-restore";
+    const { items } = await kubectlJson("get", "pods", "-n", namespace, "-l", selector);
+    return items.find(({ status }) => status.initContainerStatuses?.[1].state.running);
+  });
+
+  let ended;
+  const { code, stdout } = await pulumi(update, {}, "aio", (line) => {
+    if (line.includes(`changing the databases: ${metadata.labels["job-name"]}`))
+      ended ??= kubectl("exec", "-n", namespace, metadata.name, "-c", "1-fetch", "--", "touch", finished);
+  });
+  assert.ok(ended, stdout);
+  await Promise.all([ended, restore]);
+  assert.equal(code, 0, stdout);
 });
 
 test("After a failed upgrade is reverted, backups name the release that still runs", async () => {
