@@ -317,7 +317,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-51cbc4149b73
+                      name: backup-direct-restore-programs-5a53aede2fbe
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -478,7 +478,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-70ca24219dfc
+                      name: backup-drill-programs-209f36f9b419
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -658,7 +658,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-1d21953c3bd7
+                      name: backup-before-programs-e3457f566387
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -666,7 +666,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-69d55318ef4d
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-4e2302c898f5
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -678,7 +678,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-69d55318ef4d
+  name: backup-before-4e2302c898f5
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -828,7 +828,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-1d21953c3bd7
+                  name: backup-before-programs-e3457f566387
         - emptyDir: {}
           name: work
 ---
@@ -924,7 +924,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-1d21953c3bd7
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-e3457f566387
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -2062,6 +2062,7 @@ data:
            restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
     """
 
+    import errno
     import json
     import os
     import pathlib
@@ -2080,7 +2081,21 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        if backup_save.save(pathlib.Path(folder), why) and "KEEP_POINTS" in os.environ:
+        work = pathlib.Path(folder)
+        try:
+            point = backup_save.save(work, why)
+        except OSError as error:
+            if error.errno != errno.ENOSPC:
+                raise
+            # Otherwise a full volume would stay full, whatever the retention is.
+            prune()
+            point = backup_save.save(work, why)
+        if point:
+            prune()
+
+
+    def prune() -> None:
+        if "KEEP_POINTS" in os.environ:
             backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
 
 
@@ -2199,10 +2214,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-1d21953c3bd7
+  name: backup-before-programs-e3457f566387
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-51cbc4149b73
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-5a53aede2fbe
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3491,6 +3506,7 @@ data:
            restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
     """
 
+    import errno
     import json
     import os
     import pathlib
@@ -3509,7 +3525,21 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        if backup_save.save(pathlib.Path(folder), why) and "KEEP_POINTS" in os.environ:
+        work = pathlib.Path(folder)
+        try:
+            point = backup_save.save(work, why)
+        except OSError as error:
+            if error.errno != errno.ENOSPC:
+                raise
+            # Otherwise a full volume would stay full, whatever the retention is.
+            prune()
+            point = backup_save.save(work, why)
+        if point:
+            prune()
+
+
+    def prune() -> None:
+        if "KEEP_POINTS" in os.environ:
             backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
 
 
@@ -3651,10 +3681,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-51cbc4149b73
+  name: backup-direct-restore-programs-5a53aede2fbe
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-70ca24219dfc
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-209f36f9b419
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4906,6 +4936,7 @@ data:
            restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
     """
 
+    import errno
     import json
     import os
     import pathlib
@@ -4924,7 +4955,21 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        if backup_save.save(pathlib.Path(folder), why) and "KEEP_POINTS" in os.environ:
+        work = pathlib.Path(folder)
+        try:
+            point = backup_save.save(work, why)
+        except OSError as error:
+            if error.errno != errno.ENOSPC:
+                raise
+            # Otherwise a full volume would stay full, whatever the retention is.
+            prune()
+            point = backup_save.save(work, why)
+        if point:
+            prune()
+
+
+    def prune() -> None:
+        if "KEEP_POINTS" in os.environ:
             backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
 
 
@@ -5097,7 +5142,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-70ca24219dfc
+  name: backup-drill-programs-209f36f9b419
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4

@@ -322,11 +322,9 @@ spec:
           automountServiceAccountToken: false
           containers:
             - command:
-                - /var/lib/openstack/bin/barbican-db-manage
-                - clean
-                - --min-days
+                - /var/lib/openstack/bin/python
+                - /programs/barbican_purge.py
                 - "30"
-                - --soft-delete-expired-secrets
               env:
                 - name: DATABASE_PASSWORD
                   valueFrom:
@@ -366,6 +364,9 @@ spec:
                   name: tmp
                 - mountPath: /etc/barbican
                   name: config
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
                   readOnly: true
                 - mountPath: /var/lib/barbican
                   name: state
@@ -435,6 +436,9 @@ spec:
                 - mountPath: /etc/barbican
                   name: config
                   readOnly: true
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
                 - mountPath: /var/lib/barbican
                   name: state
           restartPolicy: Never
@@ -464,6 +468,11 @@ spec:
                 sources:
                   - configMap:
                       name: barbican-conf-ca7f8ddf9fdc
+            - name: programs
+              projected:
+                sources:
+                  - configMap:
+                      name: barbican-purge-py-d738d9ec1d79
             - emptyDir: {}
               name: state
   schedule: 20 2 * * *
@@ -1351,6 +1360,53 @@ metadata:
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
   name: barbican-kek-programs-f1d052aadaeb
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-purge-py-d738d9ec1d79
+apiVersion: v1
+data:
+  barbican_purge.py: |
+    """Purges the secrets that were deleted or have expired some days ago.
+
+    `barbican-db-manage clean --soft-delete-expired-secrets` marks an expired secret's payload as deleted anew on every run, and never
+    its consumers. Once the secret itself is old enough, their foreign keys fail the whole purge.
+
+    Usage: barbican_purge.py DAYS
+    """
+
+    import datetime
+    import sys
+
+    import sqlalchemy
+    from barbican.model import clean, models, repositories
+    from oslo_utils import timeutils
+
+
+    def main(days: str) -> None:
+        cutoff = timeutils.utcnow().replace(microsecond=0) - datetime.timedelta(days=int(days))
+        # Rows that are marked now get this time, so the same run deletes them.
+        timeutils.set_time_override(cutoff)
+        repositories.setup_database_engine_and_factory()
+        expired = sqlalchemy.select(models.Secret.id).where(models.Secret.expiration <= cutoff)
+        consumer = models.SecretConsumerMetadatum
+        repositories.get_session().query(consumer).filter(consumer.secret_id.in_(expired)).delete(synchronize_session=False)
+        clean.soft_delete_expired_secrets(cutoff)
+        clean.cleanup_all(cutoff)
+        repositories.commit()
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: barbican
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: barbican
+    app.kubernetes.io/part-of: genestack
+  name: barbican-purge-py-d738d9ec1d79
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-register-programs-cb5e773432c2

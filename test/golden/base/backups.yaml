@@ -319,7 +319,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-51cbc4149b73
+                      name: backup-direct-restore-programs-5a53aede2fbe
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -480,7 +480,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-70ca24219dfc
+                      name: backup-drill-programs-209f36f9b419
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -660,7 +660,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-1d21953c3bd7
+                      name: backup-before-programs-e3457f566387
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -668,7 +668,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-dd7fe8784ae2
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-d9dcd43f7e80
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -680,7 +680,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-dd7fe8784ae2
+  name: backup-before-d9dcd43f7e80
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -830,7 +830,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-1d21953c3bd7
+                  name: backup-before-programs-e3457f566387
         - emptyDir: {}
           name: work
 ---
@@ -926,7 +926,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-1d21953c3bd7
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-e3457f566387
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -2064,6 +2064,7 @@ data:
            restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
     """
 
+    import errno
     import json
     import os
     import pathlib
@@ -2082,7 +2083,21 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        if backup_save.save(pathlib.Path(folder), why) and "KEEP_POINTS" in os.environ:
+        work = pathlib.Path(folder)
+        try:
+            point = backup_save.save(work, why)
+        except OSError as error:
+            if error.errno != errno.ENOSPC:
+                raise
+            # Otherwise a full volume would stay full, whatever the retention is.
+            prune()
+            point = backup_save.save(work, why)
+        if point:
+            prune()
+
+
+    def prune() -> None:
+        if "KEEP_POINTS" in os.environ:
             backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
 
 
@@ -2201,10 +2216,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-1d21953c3bd7
+  name: backup-before-programs-e3457f566387
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-51cbc4149b73
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-5a53aede2fbe
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3493,6 +3508,7 @@ data:
            restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
     """
 
+    import errno
     import json
     import os
     import pathlib
@@ -3511,7 +3527,21 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        if backup_save.save(pathlib.Path(folder), why) and "KEEP_POINTS" in os.environ:
+        work = pathlib.Path(folder)
+        try:
+            point = backup_save.save(work, why)
+        except OSError as error:
+            if error.errno != errno.ENOSPC:
+                raise
+            # Otherwise a full volume would stay full, whatever the retention is.
+            prune()
+            point = backup_save.save(work, why)
+        if point:
+            prune()
+
+
+    def prune() -> None:
+        if "KEEP_POINTS" in os.environ:
             backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
 
 
@@ -3653,10 +3683,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-51cbc4149b73
+  name: backup-direct-restore-programs-5a53aede2fbe
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-70ca24219dfc
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-209f36f9b419
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4908,6 +4938,7 @@ data:
            restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
     """
 
+    import errno
     import json
     import os
     import pathlib
@@ -4926,7 +4957,21 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        if backup_save.save(pathlib.Path(folder), why) and "KEEP_POINTS" in os.environ:
+        work = pathlib.Path(folder)
+        try:
+            point = backup_save.save(work, why)
+        except OSError as error:
+            if error.errno != errno.ENOSPC:
+                raise
+            # Otherwise a full volume would stay full, whatever the retention is.
+            prune()
+            point = backup_save.save(work, why)
+        if point:
+            prune()
+
+
+    def prune() -> None:
+        if "KEEP_POINTS" in os.environ:
             backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
 
 
@@ -5099,7 +5144,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-70ca24219dfc
+  name: backup-drill-programs-209f36f9b419
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa

@@ -646,7 +646,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-hostmonitor-programs-abe26785ae01
+                  name: masakari-hostmonitor-programs-bb885cd7296d
         - emptyDir: {}
           name: state
 ---
@@ -1767,7 +1767,7 @@ metadata:
   name: masakari-connected-py-3b29902a4fbc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-abe26785ae01
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-bb885cd7296d
 apiVersion: v1
 data:
   kubernetes_api.py: |
@@ -1901,19 +1901,26 @@ data:
             print(f"Masakari already knows that {name} is lost", flush=True)
 
 
+    def is_drained(nova: Api, service: dict[str, typing.Any]) -> bool:
+        """Such a node has nothing to recover. Masakari would keep it disabled and unprotected after a planned reboot."""
+        query = {"all_tenants": 1, "host": service["host"], "limit": 1}
+        return service["status"] == "disabled" and not nova.get("/servers", params=query).json()["servers"]
+
+
     def watch(masakari: Api, nova: Api, now: float) -> None:
         nodes = {node["metadata"]["name"]: node for node in kubernetes_api.call("/api/v1/nodes")["items"]}
         services = nova.get("/os-services", params={"binary": "nova-compute"}).json()["services"]
-        states = {service["host"]: service["state"] for service in services}
+        computes = {service["host"]: service for service in services}
         hosts = hosts_of(masakari)
-        compute_nodes = nodes.keys() & states.keys()
+        compute_nodes = nodes.keys() & computes.keys()
         # First, so that nothing else keeps it from that.
         for name in compute_nodes & hosts.keys():
-            if states[name] == "down" and not hosts[name]["on_maintenance"] and is_missed(nodes[name], now):
+            is_lost = computes[name]["state"] == "down" and is_missed(nodes[name], now)
+            if is_lost and not hosts[name]["on_maintenance"] and not is_drained(nova, computes[name]):
                 notify(masakari, name, now)
         for name in compute_nodes - hosts.keys():
             register(masakari, name, segment_of(nodes[name]))
-        for name in hosts.keys() - states.keys():
+        for name in hosts.keys() - computes.keys():
             masakari.delete(f"/segments/{hosts[name]['failover_segment_id']}/hosts/{hosts[name]['uuid']}")
             print(f"{name} is no longer a compute node", flush=True)
 
@@ -1979,7 +1986,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-hostmonitor-programs-abe26785ae01
+  name: masakari-hostmonitor-programs-bb885cd7296d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-job-config
