@@ -21,6 +21,11 @@ before(async () => {
   const [{ barbican }, headers] = [await endpoints(), await authorized()];
   client = loop("secrets", 2000, () => call(`${barbican}/v1/secrets`, { headers }));
   receiver = await startReceiver();
+  // The Probes are created after Prometheus, which can take minutes to load them.
+  await eventually("Prometheus runs the probes", 300, async () => {
+    const jobs = await query('count by (job) (up{job=~"api|database|ovn"})');
+    return jobs.length === 3;
+  });
   // What is new may take its time.
   await eventually(
     "Heat's pod is ten minutes old",
