@@ -21,6 +21,12 @@ before(async () => {
   const [{ barbican }, headers] = [await endpoints(), await authorized()];
   client = loop("secrets", 2000, () => call(`${barbican}/v1/secrets`, { headers }));
   receiver = await startReceiver();
+  // A retained volume has the last samples of earlier exporters, which hide a fault for five minutes.
+  await eventually(
+    "all samples are recent",
+    330,
+    async () => (await query("time() - min(timestamp(up)) < 60")).length,
+  );
   // The Probes are created after Prometheus, which can take minutes to load them.
   await eventually("Prometheus runs the probes", 300, async () => {
     const jobs = await query('count by (job) (up{job=~"api|database|ovn"})');
