@@ -318,7 +318,7 @@ export function nova(args: NovaSurroundings) {
 /** A process for each screen that is looked at, which reads the cell's database to see whether it may. */
 function novncproxy(
   { env = [], volumes }: Pick<Workload, "env" | "volumes">,
-  logLevels: readonly string[] = ["amqp=WARN", "sqlalchemy=WARN", "stevedore=WARN"],
+  logLevels: string | readonly string[] = ["amqp=WARN", "sqlalchemy=WARN", "stevedore=WARN"],
 ): Workload {
   return {
     command: (_, port = novnc.port) => [
@@ -335,7 +335,7 @@ function novncproxy(
       // At INFO, websockify logs each URL with its token. The option replaces oslo.log's whole list.
       {
         name: environmentName("DEFAULT", "default_log_levels"),
-        value: ["nova.console.websocketproxy=WARN", ...logLevels].join(),
+        value: ["nova.console.websocketproxy=WARN", logLevels].flat().join(),
       },
     ],
     volumes,

@@ -368,3 +368,9 @@ test("The console proxy keeps the configured log levels, and still logs no token
     "nova.console.websocketproxy=WARN,nova=DEBUG",
   );
 });
+
+test("The console proxy keeps log levels that refer to another option", () => {
+  const config = { "nova.conf": { DEFAULT: { default_log_levels: "$levels" } } };
+  const { env } = valuesOf({ config }).workloads.novncproxy;
+  assert.match(env.find(({ name }) => name === "OS_DEFAULT__DEFAULT_LOG_LEVELS").value, /=WARN,\$levels$/);
+});
