@@ -1,5 +1,5 @@
-import { type KubeObject, podSpec } from "../../components/chart/object";
-import { type Change, lastingName } from "./changes";
+import { type KubeObject, podSpec, lastingName } from "../../components/chart/object";
+import type { Change } from "./changes";
 
 /** Where clients find a service. */
 interface Entry {

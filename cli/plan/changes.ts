@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { isObject, type Json } from "../../components/chart/json";
-import { groupOf, type KubeObject, WORKLOADS } from "../../components/chart/object";
+import { groupOf, type KubeObject, lastingName, WORKLOADS } from "../../components/chart/object";
 
 /** An object that would not be what it is: new where there is no `before`, gone where there is no `after`. */
 export interface Change {
@@ -59,10 +59,6 @@ function changesOf(before: StackObject[], after: StackObject[]): Change[] {
 
 const keyOf = (object: KubeObject): string =>
   [groupOf(object), object.kind, object.metadata.namespace, lastingName(object)].join("/");
-
-/** The name without the hash of the content, which those have that are replaced and not changed. */
-export const lastingName = ({ kind, metadata: { name } }: KubeObject): string =>
-  kind === "ConfigMap" || kind === "Job" ? name.replace(/-[0-9a-f]{12}$/, "") : name;
 
 const isSame = (one: KubeObject, other: KubeObject): boolean =>
   isDeepStrictEqual(known(one, other), known(other, one));

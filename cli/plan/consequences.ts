@@ -1,12 +1,12 @@
 import { parse } from "yaml";
-import { describe, type KubeObject, podSpec } from "../../components/chart/object";
+import { describe, type KubeObject, podSpec, lastingName } from "../../components/chart/object";
 import { checkChange } from "../../components/infrastructure/changes";
 import { UserError } from "../../lib/error";
 import { isIni, parseIni } from "../../releases/catalogue/ini";
 import { tablesOf } from "../../releases/tables";
 import { skippedRelease } from "../../releases/upgrades";
 import { type CatalogueChange, catalogueChangesIn } from "./catalogue";
-import { type Change, type Difference, lastingName, serviceOf } from "./changes";
+import { type Change, type Difference, serviceOf } from "./changes";
 import { type ResourceChange, resourceChangesIn } from "./resources";
 import { type Restart, restartIn } from "./restarts";
 

@@ -1,6 +1,7 @@
+import { lastingName } from "../../components/chart/object";
 import { paint } from "../output";
 import type { CatalogueChange } from "./catalogue";
-import { type Change, lastingName } from "./changes";
+import type { Change } from "./changes";
 import type { Consequences, Migration, OptionChange } from "./consequences";
 import { resourceText } from "./resources";
 import type { Restart } from "./restarts";

@@ -34,6 +34,10 @@ export function stableName(object: KubeObject): string {
   return object.metadata.annotations?.[STABLE_NAME] ?? object.metadata.name;
 }
 
+/** The name without the hash of the content, which those have that are replaced and not changed. */
+export const lastingName = ({ kind, metadata: { name } }: KubeObject): string =>
+  kind === "ConfigMap" || kind === "Job" ? name.replace(/-[0-9a-f]{12}$/, "") : name;
+
 /** An object as messages name it: `Deployment openstack/glance-api`. */
 export function describe(object: KubeObject): string {
   const namespace = object.metadata.namespace ? `${object.metadata.namespace}/` : "";

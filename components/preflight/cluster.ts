@@ -7,7 +7,7 @@ import { readClusterDomains } from "./domain";
 import type { Finding } from "./finding";
 import { instanceDiskFindings } from "./instance-disks";
 import { type NetworkPlugin, networkPluginOf } from "./network-plugin";
-import { type Migration, migrationSelector, migrationsOf } from "./tables";
+import { isMigration, type Migration, migrationsOf } from "./tables";
 
 /** What there is on a cluster before anything is applied to it. */
 export interface Cluster {
@@ -73,7 +73,6 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     certificates,
     pending,
     backupKeys,
-    migrations,
     jobs,
     prometheusOperator,
     may,
@@ -100,7 +99,6 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     gateway ? readCertificates(kubectl) : {},
     apis.includes("cert-manager.io") ? readPending(kubectl) : {},
     backup.target?.type === "s3" ? keysIn(kubectl, backup.target.secret) : [],
-    items(kubectl, "jobs", "--namespace=openstack", `--selector=${migrationSelector}`).then(migrationsOf),
     items(kubectl, "jobs", "--namespace=openstack", "--selector=app.kubernetes.io/part-of=genestack"),
     monitoring.enabled && apis.includes("monitoring.coreos.com")
       ? readPrometheusOperator(kubectl)
@@ -122,7 +120,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     certificates,
     pendingCertificates: pending,
     backupKeys,
-    migrations,
+    migrations: migrationsOf(jobs.filter(isMigration)),
     jobs,
     ceph: [
       ...(await keyringFindings(settings, kubectl)),
@@ -152,7 +150,7 @@ async function json(kubectl: Kubectl, ...args: string[]): Promise<unknown> {
   }
 }
 
-const items = async (kubectl: Kubectl, ...what: string[]): Promise<KubeObject[]> =>
+export const items = async (kubectl: Kubectl, ...what: string[]): Promise<KubeObject[]> =>
   ((await json(kubectl, "get", ...what, "--output=json")) as { items: KubeObject[] }).items;
 
 async function readPrometheusOperator(kubectl: Kubectl): Promise<Cluster["prometheusOperator"]> {

@@ -2,7 +2,8 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Kubectl } from "../../lib/kubectl";
 import { waiter } from "../../lib/wait";
 import type { KubeObject } from "../chart";
-import { schemaJobs } from "./tables";
+import { items } from "./cluster";
+import { componentSelector, schemaJobs } from "./tables";
 
 const ifStuck = "If a Job is stuck, read its log, and stop it with `kubectl delete -n openstack job/NAME`";
 
@@ -42,8 +43,5 @@ async function runningRestores(kubectl: Kubectl): Promise<string[]> {
     .map(({ metadata }) => metadata.labels!["job-name"]!);
 }
 
-async function list(kubectl: Kubectl, kind: string, components: string[]): Promise<KubeObject[]> {
-  const selector = `app.kubernetes.io/part-of=genestack,app.kubernetes.io/component in (${components.join()})`;
-  const json = await kubectl("get", kind, "--namespace=openstack", `--selector=${selector}`, "--output=json");
-  return (JSON.parse(json) as { items: KubeObject[] }).items;
-}
+const list = (kubectl: Kubectl, kind: string, components: string[]): Promise<KubeObject[]> =>
+  items(kubectl, kind, "--namespace=openstack", `--selector=${componentSelector(components)}`);

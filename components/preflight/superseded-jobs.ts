@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { KubeObject } from "../chart";
+import { type KubeObject, lastingName } from "../chart/object";
 import { componentOf, createdAt, hasStarted, schemaJobs } from "./tables";
 
 /** Annotation of a Job's pods: the UID of the Job whose work it ran again to undo. */
@@ -38,10 +38,7 @@ function rerunMarker(name: string, jobs: KubeObject[]): string | undefined {
   if (!live) return undefined;
   const successor = jobs.find(
     (other) =>
-      stableNameOf(other) === stableNameOf(live) && createdAt(other) > createdAt(live) && hasStarted(other),
+      lastingName(other) === lastingName(live) && createdAt(other) > createdAt(live) && hasStarted(other),
   );
   return successor ? String(successor.metadata.uid) : live.spec.template.metadata.annotations?.[RERUN_AFTER];
 }
-
-/** Without the content hash. */
-const stableNameOf = ({ metadata }: KubeObject): string => metadata.name.replace(/-[0-9a-f]{12}$/, "");

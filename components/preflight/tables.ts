@@ -15,12 +15,16 @@ export interface Migration {
   unfinished?: true;
 }
 
-/** Labels of the Jobs that migrate a database schema. Nova migrates its API database first. */
-export const migrationSelector =
-  "app.kubernetes.io/part-of=genestack,app.kubernetes.io/component in (db-sync,api-db-sync)";
+export const componentSelector = (components: string[]): string =>
+  `app.kubernetes.io/part-of=genestack,app.kubernetes.io/component in (${components.join()})`;
+
+/** Components of the Jobs that migrate a database schema. Nova migrates its API database first. */
+const migrationJobs = ["db-sync", "api-db-sync"];
+export const migrationSelector = componentSelector(migrationJobs);
+export const isMigration = (job: KubeObject): boolean => migrationJobs.includes(componentOf(job) ?? "");
 
 /** Components of all Jobs that change a schema, including those that run after the first migration. */
-export const schemaJobs = ["api-db-sync", "db-sync", "db-contract", "storage-init"];
+export const schemaJobs = [...migrationJobs, "db-contract", "storage-init"];
 
 export const serviceOfJob = ({ metadata }: KubeObject): string => metadata.labels!["app.kubernetes.io/name"]!;
 

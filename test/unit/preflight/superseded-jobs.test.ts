@@ -9,6 +9,7 @@ function job(component, hash, { day = 1, status = completed, annotations = undef
   const labels = { "app.kubernetes.io/part-of": "genestack", "app.kubernetes.io/component": component };
   const name = `nova-${component}-${hash.repeat(12)}`;
   return {
+    kind: "Job",
     metadata: { name, labels, uid: `uid-${hash}`, creationTimestamp: `2026-01-0${day}T00:00:00Z` },
     spec: { template: { metadata: { annotations } } },
     status,
