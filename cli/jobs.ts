@@ -2,10 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { KubeObject } from "../components/chart/object";
 import { UserError } from "../lib/error";
 import { attemptKubectl, runKubectl } from "../lib/kube-context";
-import { detached, list, namespace, noPrompt, readWithRetries } from "./kubectl";
-
-/** Giving up on a Job's status deletes the Job, so that limit outlasts a restart of the API server. */
-const retrySeconds = { status: 300, logs: 30 };
+import { detached, list, namespace, noPrompt, readWithRetries, retrySeconds } from "./kubectl";
 
 export class JobFailed extends UserError {
   constructor(readonly output: string) {

@@ -22,6 +22,9 @@ export const list = async (...args: string[]): Promise<KubeObject[]> =>
 /** Keeps the terminal's signals, SIGINT and SIGHUP, from kubectl. */
 export const detached = { timeout: 60, finishes: true };
 
+/** Giving up on the status of a Job or pod deletes it, so that limit outlasts a restart of the API server. */
+export const retrySeconds = { status: 300, logs: 30 };
+
 /** Runs a kubectl command that changes nothing, until it succeeds, the API server refuses it, or `seconds` have passed. */
 export async function readWithRetries(
   args: string[],

@@ -6,7 +6,7 @@ import type { KubeObject } from "../components/chart/object";
 import { PROGRAMS, programText, pythonCommand } from "../components/service/program";
 import { messageOf, UserError } from "../lib/error";
 import { Interrupted } from "./command";
-import { detached, kubectl } from "./kubectl";
+import { detached, kubectl, namespace, readWithRetries, retrySeconds } from "./kubectl";
 
 /** A Python script that a command runs inside the cluster. */
 export interface ScriptPod {
@@ -36,8 +36,10 @@ const signals = ["SIGINT", "SIGTERM"] as const;
 const startMinutes = 10;
 const owner = randomUUID();
 
-async function readPod(name: string): Promise<KubeObject | undefined> {
-  const json = await kubectl(["get", "pod", name, "--ignore-not-found", "--output=json"], detached);
+/** @param seconds for which to retry */
+async function readPod(name: string, seconds = 0): Promise<KubeObject | undefined> {
+  const get = ["get", "pod", name, "--ignore-not-found", "--output=json", `--namespace=${namespace}`];
+  const json = await readWithRetries(get, seconds);
   return json ? (JSON.parse(json) as KubeObject) : undefined;
 }
 
@@ -45,8 +47,8 @@ const deletePod = (name: string, ...flags: string[]): Promise<string> =>
   kubectl(["delete", "pod", name, "--ignore-not-found", ...flags], detached);
 
 /** Another command may have replaced the pod with its own. */
-async function readOwnPod(name: string): Promise<KubeObject | undefined> {
-  const pod = await readPod(name);
+async function readOwnPod(name: string, seconds?: number): Promise<KubeObject | undefined> {
+  const pod = await readPod(name, seconds);
   return pod?.metadata.annotations?.owner === owner ? pod : undefined;
 }
 
@@ -91,10 +93,10 @@ async function removeEarlierPod({ name, replacesEarlier }: ScriptPod): Promise<v
   await deletePod(name);
 }
 
-/** Reconnects if a load balancer closes the idle log stream. */
+/** Reconnects if a load balancer closes the idle log stream, or the API server restarts. */
 async function follow(name: string, onLine: (line: string) => void): Promise<boolean> {
   let reported = 0;
-  for (let pod = await started(name); pod; pod = await readOwnPod(name)) {
+  for (let pod = await started(name); pod; pod = await readOwnPod(name, retrySeconds.status)) {
     let index = 0;
     const line = (text: string): void => {
       if (++index <= reported) return;
@@ -114,7 +116,7 @@ async function follow(name: string, onLine: (line: string) => void): Promise<boo
 async function started(name: string): Promise<KubeObject | undefined> {
   const deadline = Date.now() + startMinutes * 60_000;
   for (;;) {
-    const pod = await readOwnPod(name);
+    const pod = await readOwnPod(name, retrySeconds.status);
     if (pod?.status.phase !== "Pending") return pod;
     const { containerStatuses, conditions } = pod.status;
     const { reason = "", message = "" } = containerStatuses?.[0].state.waiting ?? conditions?.[0] ?? {};

@@ -1,6 +1,6 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import type { KubeObject } from "../../components/chart/object";
 import { UserError } from "../../lib/error";
+import { poll } from "../../lib/wait";
 import { list } from "../kubectl";
 import { restartWorkloads } from "../restart";
 
@@ -15,17 +15,15 @@ export const runningImages = async (): Promise<string[]> =>
 
 /** Waits until every workload of the cloud has all its pods ready, MariaDB and RabbitMQ included. */
 export async function awaitHealthy(seconds: number): Promise<void> {
-  const deadline = Date.now() + seconds * 1000;
-  for (;;) {
-    const problems = (await readWorkloads()).flatMap((workload) => problemOf(workload) ?? []);
-    if (problems.length === 0) return;
-    if (Date.now() >= deadline)
-      throw new UserError("the cloud is not healthy, so the upgrade has stopped", {
-        why: problems.join(", "),
-        remedy: "find the cause with `kubectl get pods -n openstack`, fix it, and run the command again",
-      });
-    await sleep(3000);
-  }
+  const problems = await poll(
+    async () => (await readWorkloads()).flatMap((workload) => problemOf(workload) ?? []),
+    seconds,
+  );
+  if (problems.length > 0)
+    throw new UserError("the cloud is not healthy, so the upgrade has stopped", {
+      why: problems.join(", "),
+      remedy: "find the cause with `kubectl get pods -n openstack`, fix it, and run the command again",
+    });
 }
 
 function problemOf(workload: KubeObject): string | undefined {
