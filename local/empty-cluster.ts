@@ -1,19 +1,22 @@
 import { existsSync, renameSync } from "node:fs";
 import { UserError } from "../lib/error";
 import { state } from "../lib/paths";
-import { destroyCluster, down } from "./down";
+import { destroyCluster } from "./down";
+import { exclusively } from "./exclusive";
+import { stopCluster } from "./node";
 import { forgetSalts } from "./stack";
 import { prepareTools } from "./up";
 
 const aside = `${state}.aside`;
+const command = "make test or make bench";
 
 /** For work on a cluster that starts from nothing. One that is there is stopped meanwhile, and its data comes back afterwards. */
 export async function withEmptyCluster<T>(work: () => Promise<T>): Promise<T> {
-  await setAside();
+  await exclusively(command, setAside);
   try {
     return await work();
   } finally {
-    await bringBack();
+    await exclusively(command, bringBack);
   }
 }
 
@@ -22,7 +25,7 @@ async function setAside(): Promise<void> {
     throw new UserError(`${aside} holds the data of a cluster that an earlier benchmark or test set aside`, {
       remedy: `make destroy && mv ${aside} ${state}`,
     });
-  await down();
+  await stopCluster();
   await forgetSalts();
   renameSync(state, aside);
 }

@@ -1,10 +1,10 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { messageOf, UserError } from "../lib/error";
 import { state } from "../lib/paths";
 import { livingProcess, processId } from "../lib/process-id";
 
-const file = join(state, "running.json");
+// Outside the state directory, which some commands delete or move while they hold the lock.
+const file = `${state}.lock`;
 
 /**
  * Runs `work` while no other command of this checkout may change its cluster; a killed owner does not block.

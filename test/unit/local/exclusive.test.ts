@@ -14,8 +14,7 @@ function inCheckout(script: string, running?: object) {
     for (const name of ["node_modules", "tsconfig.json"])
       symlinkSync(join(project, name), join(folder, name));
     spawnSync("cp", ["-r", join(project, "lib"), join(project, "local"), folder]);
-    spawnSync("mkdir", [join(folder, ".genestack")]);
-    if (running) writeFileSync(join(folder, ".genestack", "running.json"), JSON.stringify(running));
+    if (running) writeFileSync(join(folder, ".genestack.lock"), JSON.stringify(running));
     writeFileSync(join(folder, "script.ts"), `import { exclusively } from "./local/exclusive";\n${script}`);
     return spawnSync("node", ["--import", "tsx", "script.ts"], { cwd: folder, encoding: "utf8" });
   } finally {
@@ -29,6 +28,15 @@ test("A second command of the same checkout is refused while the first runs", ()
   );
   assert.equal(status, 7);
   assert.match(stderr, /`make up` is running in this checkout: process \d+\s+fix:/);
+});
+
+test("The lock outlasts the deletion of the state directory", () => {
+  const { status, stderr } = inCheckout(`exclusively("make destroy", async () => {
+    require("node:fs").rmSync(".genestack", { recursive: true });
+    await exclusively("make up", async () => undefined);
+  });`);
+  assert.equal(status, 1);
+  assert.match(stderr, /`make destroy` is running in this checkout/);
 });
 
 test("A command that was killed does not block the next", () => {
