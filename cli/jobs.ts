@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { KubeObject } from "../components/chart/object";
 import { UserError } from "../lib/error";
 import { attemptKubectl, runKubectl } from "../lib/kube-context";
-import { detached, list, namespace, noPrompt, readWithRetries, retrySeconds } from "./kubectl";
+import { detached, list, namespace, noPrompt, retrySeconds, withRetries } from "./kubectl";
 
 export class JobFailed extends UserError {
   constructor(readonly output: string) {
@@ -54,14 +54,21 @@ export async function runJob(
   try {
     const isDone = await ended(job, signal);
     const logs = ["logs", "--namespace", namespace, job, "--all-containers", "--tail=-1"];
-    if (isDone) return await readWithRetries(logs, retrySeconds.logs, signal);
+    if (isDone) return await withRetries(() => runKubectl(logs, detached), retrySeconds.logs, signal);
     // This fails at the first container that never started.
     const { stdout, stderr } = await attemptKubectl(logs, detached);
     throw new JobFailed((stdout || stderr).trim());
   } finally {
-    const remove = ["delete", "--namespace", namespace, job, "--wait=false", noPrompt];
-    await attemptKubectl(remove, detached);
+    await deleteJob(job);
   }
+}
+
+/** Only warns, because an error would hide the Job's result. */
+async function deleteJob(job: string): Promise<void> {
+  const remove = ["delete", "--namespace", namespace, job, "--wait=false", "--ignore-not-found", noPrompt];
+  await withRetries(() => runKubectl(remove, detached), retrySeconds.cleanup).catch(() =>
+    console.error(`warning: ${job} may still be running. Delete it: kubectl delete ${job} -n ${namespace}`),
+  );
 }
 
 /** Undefined until the Job has ended. */
@@ -77,9 +84,8 @@ async function ended(job: string, signal?: AbortSignal): Promise<boolean> {
   const get = ["get", "--namespace", namespace, job, "--output=json"];
   let reported: string | undefined;
   for (;;) {
-    const outcome = outcomeOf(
-      JSON.parse(await readWithRetries(get, retrySeconds.status, signal)) as KubeObject,
-    );
+    const json = await withRetries(() => runKubectl(get, detached), retrySeconds.status, signal);
+    const outcome = outcomeOf(JSON.parse(json) as KubeObject);
     if (outcome) return outcome === "Complete";
     const blocker = await blockerOf(job);
     if (blocker?.reason === "CreateContainerConfigError")

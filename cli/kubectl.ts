@@ -23,19 +23,19 @@ export const list = async (...args: string[]): Promise<KubeObject[]> =>
 export const detached = { timeout: 60, finishes: true };
 
 /** Giving up on the status of a Job or pod deletes it, so that limit outlasts a restart of the API server. */
-export const retrySeconds = { status: 300, logs: 30 };
+export const retrySeconds = { status: 300, logs: 30, cleanup: 30 };
 
-/** Runs a kubectl command that changes nothing, until it succeeds, the API server refuses it, or `seconds` have passed. */
-export async function readWithRetries(
-  args: string[],
+/** Repeats idempotent kubectl calls until they succeed, the API server refuses them, or `seconds` have passed. */
+export async function withRetries<T>(
+  work: () => Promise<T>,
   seconds: number,
   signal?: AbortSignal,
-): Promise<string> {
+): Promise<T> {
   const deadline = Date.now() + seconds * 1000;
   for (let isFirst = true; ; isFirst = false) {
     signal?.throwIfAborted();
     try {
-      return await runKubectl(args, detached);
+      return await work();
     } catch (error) {
       signal?.throwIfAborted();
       if (Date.now() > deadline || /\((Forbidden|NotFound)\)/.test(messageOf(error))) throw error;

@@ -6,7 +6,7 @@ import type { KubeObject } from "../components/chart/object";
 import { PROGRAMS, programText, pythonCommand } from "../components/service/program";
 import { messageOf, UserError } from "../lib/error";
 import { Interrupted } from "./command";
-import { detached, kubectl, namespace, readWithRetries, retrySeconds } from "./kubectl";
+import { detached, kubectl, retrySeconds, withRetries } from "./kubectl";
 
 /** A Python script that a command runs inside the cluster. */
 export interface ScriptPod {
@@ -36,10 +36,8 @@ const signals = ["SIGINT", "SIGTERM"] as const;
 const startMinutes = 10;
 const owner = randomUUID();
 
-/** @param seconds for which to retry */
-async function readPod(name: string, seconds = 0): Promise<KubeObject | undefined> {
-  const get = ["get", "pod", name, "--ignore-not-found", "--output=json", `--namespace=${namespace}`];
-  const json = await readWithRetries(get, seconds);
+async function readPod(name: string): Promise<KubeObject | undefined> {
+  const json = await kubectl(["get", "pod", name, "--ignore-not-found", "--output=json"], detached);
   return json ? (JSON.parse(json) as KubeObject) : undefined;
 }
 
@@ -47,14 +45,19 @@ const deletePod = (name: string, ...flags: string[]): Promise<string> =>
   kubectl(["delete", "pod", name, "--ignore-not-found", ...flags], detached);
 
 /** Another command may have replaced the pod with its own. */
-async function readOwnPod(name: string, seconds?: number): Promise<KubeObject | undefined> {
-  const pod = await readPod(name, seconds);
+async function readOwnPod(name: string): Promise<KubeObject | undefined> {
+  const pod = await readPod(name);
   return pod?.metadata.annotations?.owner === owner ? pod : undefined;
 }
 
-async function deleteOwnPod(name: string): Promise<void> {
-  if (await readOwnPod(name)) await deletePod(name, "--wait=false");
-}
+const pollOwnPod = (name: string): Promise<KubeObject | undefined> =>
+  withRetries(() => readOwnPod(name), retrySeconds.status);
+
+/** @param seconds for which to retry */
+const deleteOwnPod = (name: string, seconds: number): Promise<void> =>
+  withRetries(async () => {
+    if (await readOwnPod(name)) await deletePod(name, "--wait=false");
+  }, seconds);
 
 const hasEnded = (pod: KubeObject): boolean => ["Succeeded", "Failed"].includes(pod.status.phase);
 
@@ -70,12 +73,14 @@ export async function runScriptPod(script: ScriptPod, onLine: (line: string) => 
   const interrupt = (): void => {
     isInterrupted = true;
     console.error("Interrupted. Cleaning up; after a second Ctrl-C, that continues in the cluster.");
-    created.then(() => deleteOwnPod(name)).catch((error: unknown) => console.error(messageOf(error)));
+    created
+      .then(() => deleteOwnPod(name, retrySeconds.status))
+      .catch((error: unknown) => console.error(messageOf(error)));
   };
   for (const signal of signals) process.once(signal, interrupt);
   try {
     await created;
-    const hasSucceeded = await follow(name, onLine).finally(() => deleteOwnPod(name));
+    const hasSucceeded = await follow(name, onLine).finally(() => deleteOwnPod(name, retrySeconds.cleanup));
     if (isInterrupted) throw new Interrupted("interrupted");
     return hasSucceeded;
   } finally {
@@ -96,17 +101,21 @@ async function removeEarlierPod({ name, replacesEarlier }: ScriptPod): Promise<v
 /** Reconnects if a load balancer closes the idle log stream, or the API server restarts. */
 async function follow(name: string, onLine: (line: string) => void): Promise<boolean> {
   let reported = 0;
-  for (let pod = await started(name); pod; pod = await readOwnPod(name, retrySeconds.status)) {
+  const readLog = (): Promise<string> => {
     let index = 0;
     const line = (text: string): void => {
       if (++index <= reported) return;
       reported = index;
       onLine(text);
     };
-    const logs = kubectl(["logs", name, "--follow"], { ...detached, line, timeout: undefined });
-    const isFinal = hasEnded(pod) && !pod.metadata.deletionTimestamp;
-    await (isFinal ? logs : logs.catch(() => undefined));
-    if (isFinal) return pod.status.phase === "Succeeded";
+    return kubectl(["logs", name, "--follow"], { ...detached, line, timeout: undefined });
+  };
+  for (let pod = await started(name); pod; pod = await pollOwnPod(name)) {
+    if (hasEnded(pod) && !pod.metadata.deletionTimestamp) {
+      await withRetries(readLog, retrySeconds.logs);
+      return pod.status.phase === "Succeeded";
+    }
+    await readLog().catch(() => undefined);
     await sleep(1000);
   }
   return false;
@@ -116,7 +125,7 @@ async function follow(name: string, onLine: (line: string) => void): Promise<boo
 async function started(name: string): Promise<KubeObject | undefined> {
   const deadline = Date.now() + startMinutes * 60_000;
   for (;;) {
-    const pod = await readOwnPod(name, retrySeconds.status);
+    const pod = await pollOwnPod(name);
     if (pod?.status.phase !== "Pending") return pod;
     const { containerStatuses, conditions } = pod.status;
     const { reason = "", message = "" } = containerStatuses?.[0].state.waiting ?? conditions?.[0] ?? {};

@@ -34,7 +34,7 @@ export function stableName(object: KubeObject): string {
   return object.metadata.annotations?.[STABLE_NAME] ?? object.metadata.name;
 }
 
-/** The name without the hash of the content, which those have that are replaced and not changed. */
+/** Strips the content hash from the name of a ConfigMap or Job. Unlike `stableName`, it needs no annotation. */
 export const lastingName = ({ kind, metadata: { name } }: KubeObject): string =>
   kind === "ConfigMap" || kind === "Job" ? name.replace(/-[0-9a-f]{12}$/, "") : name;
 

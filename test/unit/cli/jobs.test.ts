@@ -27,6 +27,19 @@ test("Ctrl-C ends the retries, and deletes the Job", async () => {
   assert.match(calls(), /^kubectl delete/m);
 });
 
+test("The deletion of a Job is retried through an outage", async () => {
+  give("fault", twice("delete", fail("Unable to connect to the server")));
+  await start();
+  assert.equal(calls().match(/^kubectl delete/gm).length, 3);
+});
+
+test("A Job that cannot be deleted is named, and its result is kept", async (t) => {
+  const { mock } = t.mock.method(console, "error", () => undefined);
+  give("fault", twice("delete", fail("Error from server (Forbidden): jobs.batch")));
+  assert.deepEqual(JSON.parse(await start()), point);
+  assert.match(mock.calls[0].arguments[0], /backup-by-hand-1 may still be running/);
+});
+
 test("A Job that was deleted is not waited for", async () => {
   give("fault", twice(status, fail("Error from server (NotFound): jobs.batch")));
   await assert.rejects(start(), /NotFound/);

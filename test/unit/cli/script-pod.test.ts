@@ -38,6 +38,20 @@ test("A script continues through outages of the API server, and each line is pri
   assert.deepEqual(lines, ["first", "second"]);
 });
 
+test("Ctrl-C during an outage stops the script once the API server is back", async () => {
+  givePhases("absent", "Running", "outage", "outage", "Running", "Running", "Running", "absent");
+  give("logs", "first\n");
+  const interrupt = () => process.listeners("SIGINT").at(-1)();
+  await assert.rejects(runScriptPod(script, interrupt), /interrupted/);
+  assert.match(calls(), /kubectl delete pod drain/);
+});
+
+test("An outage after the script's end does not fail the command", async () => {
+  givePhases("absent", "Succeeded", "outage", "Succeeded");
+  assert.equal(await runScriptPod(script, () => undefined), true);
+  assert.match(calls(), /kubectl delete pod drain/);
+});
+
 test("An unreachable cluster fails before a pod is created", async () => {
   givePhases("outage", "absent");
   await assert.rejects(runScriptPod(script, assert.fail), /Unable to connect/);
