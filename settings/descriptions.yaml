@@ -457,6 +457,10 @@ SERVICE.replicas.max:
   description: Maximum replicas of each autoscaler.
   footprint: service.max
   example: 12
+SERVICE.autoscaleAt:
+  description: Target CPU utilization of each autoscaler, in percent of the request.
+  default: "`containers.autoscaleAt`"
+  example: 60
 SERVICE.config:
   description: OpenStack options by file and group, over this project's defaults. They are checked against the release.
   example: { nova.conf: { DEFAULT: { debug: true } } }

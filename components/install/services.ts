@@ -91,7 +91,7 @@ function commonArgs<Name extends ServiceName>(
     replicas,
     workers: footprint.workers,
     requests: footprint.requests,
-    autoscaleAt: footprint.autoscaleAt,
+    autoscaleAt: settings[name].autoscaleAt ?? footprint.autoscaleAt,
     storageClass: settings.storageClass || undefined,
     retain: settings.retainData,
     // Checked when the settings were read, against the release that is deployed.

@@ -44,6 +44,7 @@ export const serviceSettings = z.strictObject({
     .strictObject({ min: z.int().min(1), max: z.int().min(1) })
     .refine(({ min, max }) => min <= max, "a range whose min does not exceed max")
     .optional(),
+  autoscaleAt: z.int().min(1).optional(),
   config: configuration.optional(),
   unchecked: configuration.optional(),
   policies: z.record(z.string(), z.string()).optional(),
