@@ -13,9 +13,11 @@ const keystone = async () => {
 
 test("Load takes Keystone to its ceiling, and its end back to its floor", async () => {
   // All three nodes share the processors of one machine: ten pods would never get what one gets elsewhere.
-  const settings = {
-    "genestack:keystone": { resources: { requests: { cpu: "8m" } } },
-  };
+  const path = "/spec/metrics/0/resource/target/averageUtilization";
+  const patches = [
+    { target: { kind: "HorizontalPodAutoscaler" }, patch: [{ op: "replace", path, value: 40 }] },
+  ];
+  const settings = { "genestack:keystone": { patches } };
   try {
     await up(settings, "base");
     const stop = tokenLoad(8);
