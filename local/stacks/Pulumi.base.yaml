@@ -4,7 +4,7 @@ config:
   genestack:domain: genestack.test
   genestack:gateway: { certificate: { authority: {} } }
   genestack:imageRegistry: genestack.local
-  # Small requests, so that all pods fit on two nodes of two cores. Autoscaling starts at the same CPU use as in production.
+  # Small requests, so that nearly all pods fit on two nodes of two cores. Autoscaling starts at the same CPU use as in production.
   genestack:containers: { requests: { cpu: 16m, memory: 128Mi }, autoscaleAt: 1000 }
   genestack:database: { memory: 1Gi, storage: { size: 5Gi } }
   genestack:queue: { memory: 1Gi, storage: { size: 2Gi } }

@@ -13,6 +13,7 @@ const keystone = async () => {
 
 test("Load takes Keystone to its ceiling, and its end back to its floor", async () => {
   // All three nodes share the processors of one machine: ten pods would never get what one gets elsewhere.
+  // A patch lowers the target, because the local overlay would override `autoscaleAt`.
   const path = "/spec/metrics/0/resource/target/averageUtilization";
   const patches = [
     { target: { kind: "HorizontalPodAutoscaler" }, patch: [{ op: "replace", path, value: 40 }] },
