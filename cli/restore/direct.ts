@@ -30,7 +30,7 @@ export async function restoreDirectly(templates: Templates, restore: Restore): P
     ignoreHangup();
     console.error("Backing up the current data...");
     console.log((await backUp(templates.backup, restore, signal)).trim());
-    // Two restores would load into the same staging databases, and one may have begun during the backup.
+    // Another restore may have begun during the backup, and this one would make it fail.
     refuseRunningRestore(await listPods());
     try {
       console.error("Restoring the databases...");

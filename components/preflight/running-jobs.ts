@@ -10,7 +10,7 @@ const ifStuck = "If a Job is stuck, read its log, and stop it with `kubectl dele
 /**
  * Waits for schema migrations and restores, as after an update that timed out or was interrupted. The provider would delete such
  * a Job because it is not complete, or start a changed one beside it. MariaDB does not roll back DDL, so a revision could stay
- * half applied, and two restores would load into the same staging databases.
+ * half applied, and a second restore would make the first one fail.
  */
 export async function awaitRunningJobs(kubectl: Kubectl): Promise<void> {
   const running = async (): Promise<string[]> => [

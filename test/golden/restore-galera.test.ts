@@ -94,8 +94,17 @@ describe("On three Galera nodes", { skip }, () => {
     assert.deepEqual([observed.lost, observed.recreated], ["1000004", "1000004"]);
   });
 
-  test("the log replays across a new service, a new root password and failed reads", () => {
+  test("a restore never swaps in what a concurrent one has half loaded", () => {
+    assert.equal(observed.afterOvertaken, observed.restored);
+    assert.match(observed.overtaken!, /another restore started.*replaced no data/);
+  });
+
+  test("the log replays across a new service, a new root password, failed reads and a restore", () => {
     assert.deepEqual([observed.stacks, observed.dumps], ["2", "1"]);
+  });
+
+  test("a restore drops what an interrupted one left, and starts a new dump for the log", () => {
+    assert.deepEqual([observed.staging, observed.dumpsAfterRestore], ["0", "2"]);
   });
 
   test("the restore test fails where a real restore would", () => {

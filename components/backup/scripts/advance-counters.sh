@@ -1,10 +1,10 @@
 #!/bin/bash
-# Raises the AUTO_INCREMENT counters of the databases *_restored above every id that was issued before the restore. Ids outlive
+# Raises the AUTO_INCREMENT counters of the staging databases above every id that was issued before the restore. Ids outlive
 # their rows: Nova derives libvirt's domain names from them.
 #
-#   advance-counters.sh OPTION...      OPTION: of MariaDB's clients, to reach the server
+#   advance-counters.sh SUFFIX OPTION...      SUFFIX: of their names; OPTION: of MariaDB's clients, to reach the server
 set -euo pipefail
-server=("$@")
+suffix=$1 server=("${@:2}")
 sql() { mariadb "${server[@]}" --batch --skip-column-names; }
 # For rows that the services insert until the tables are swapped.
 headroom=1000
@@ -22,6 +22,6 @@ statements=$(sql <<<"SELECT CONCAT('ALTER TABLE \`', restored.table_schema, '\`.
   FROM information_schema.tables restored
   JOIN information_schema.columns id USING (table_schema, table_name)
   LEFT JOIN information_schema.tables live
-    ON CONCAT(live.table_schema, '_restored') = restored.table_schema AND live.table_name = restored.table_name
-  WHERE restored.table_schema REGEXP '_restored$' AND id.extra LIKE '%auto_increment%'")
+    ON CONCAT(live.table_schema, '$suffix') = restored.table_schema AND live.table_name = restored.table_name
+  WHERE restored.table_schema REGEXP '$suffix$' AND id.extra LIKE '%auto_increment%'")
 sql <<<"$statements"

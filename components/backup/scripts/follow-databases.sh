@@ -4,8 +4,8 @@
 #   follow-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server
 #
 # FOLDER/TIME has what dump-databases.sh writes, and a file NUMBER-TIME.sql.zst for every 20 s with changes. A new dump is taken
-# after a day, and when the server no longer has the same binary log, as after a failover. The modification times of three files
-# show the progress:
+# after a day, after a restore, and when the server no longer has the same binary log, as after a failover. The modification
+# times of three files show the progress:
 #
 #   FOLDER/TIME/read    all changes up to then are in that folder
 #   FOLDER/saved        all changes up to then are in the store; for the readiness probe
@@ -17,6 +17,8 @@ sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
 now() { date --utc +%Y%m%dT%H%M%SZ; }
 # The server's name, and its last transaction at a file and position of its binary log.
 state() { sql "SELECT @@hostname, BINLOG_GTID_POS('$1', $2)"; }
+# The first restore creates the table.
+restore_count() { sql "SELECT COUNT(*) FROM genestack.restores" 2>/dev/null || echo 0; }
 
 # Writes the log of a dump until its folder is deleted, or the server has another binary log. A failed read is repeated.
 follow() {
@@ -49,6 +51,8 @@ while true; do
   rm --recursive --force "$folder/new"
   mkdir "$folder/new"
   touch "$folder/new/read"
+  # A dump taken during a restore lacks the staging databases, without which its log cannot be replayed.
+  restores=$(restore_count)
   # There may be no databases yet, or an update may drop tables during the dump.
   if ! host=$(sql "SELECT @@hostname") || ! bash "${0%/*}/dump-databases.sh" "$folder/new" "${server[@]}" ||
     [ ! -s "$folder/new/databases.tsv" ]; then
@@ -62,5 +66,5 @@ while true; do
   # In the background, so that this log continues during the next dump.
   follow "$copy" "$host" "$file" "$position" &
   follower=$! renewal=$((SECONDS + 86400))
-  while sleep 5 && kill -0 "$follower" 2>/dev/null && ((SECONDS < renewal)); do :; done
+  while sleep 5 && kill -0 "$follower" 2>/dev/null && ((SECONDS < renewal && $(restore_count) <= restores)); do :; done
 done

@@ -21,6 +21,7 @@ log() {
     1'
 }
 mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
-# Backups hold no accounts, so statements that change one do not find it.
-if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp '^ERROR (1133|1141|1396) '; then exit 1; fi
+# Statements fail on what a dump excludes: accounts, the record of restores, and staging databases that a restore drops.
+excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*_(restored|replaced)')"
+if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp "$excluded"; then exit 1; fi
 bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"

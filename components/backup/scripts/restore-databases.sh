@@ -12,12 +12,16 @@ server=("$1" --user=root) folder=$2 restore=$3
 bash "${0%/*}/wait-for-database.sh" "${server[@]}"
 # On standard input, because the statement that swaps the tables can exceed Linux's 128 KiB for one argument.
 sql() { mariadb "${server[@]}" --batch --skip-column-names <<<"$1"; }
-ending() { sql "SELECT schema_name FROM information_schema.schemata WHERE schema_name REGEXP '_$1$'"; }
-drop() { ending "$1" | while read -r name; do sql "DROP DATABASE \`$name\`"; done; }
+ending() { sql "SELECT schema_name FROM information_schema.schemata WHERE schema_name REGEXP '$1$'"; }
+drop() { ending "$1" | while read -r name; do sql "DROP DATABASE IF EXISTS \`$name\`"; done; }
 
-# What an interrupted restore has left.
-drop restored
-drop replaced
+# Galera has no cluster-wide locks. With its own staging databases, a restore cannot swap in what another one is still loading.
+printf -v attempt %06x $((SRANDOM >> 8))
+restored=_${attempt}_restored replaced=_${attempt}_replaced
+
+# What an interrupted restore has left. A restore that is still loading fails.
+drop _restored
+drop _replaced
 
 sql "CREATE DATABASE IF NOT EXISTS genestack;
   CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
@@ -34,9 +38,13 @@ fi
 # Older dumps load each table in one transaction, which Galera rejects above wsrep_max_ws_size.
 # shellcheck disable=SC2016
 zstd --decompress --stdout "$folder/databases.sql.zst" |
-  LC_ALL=C awk -v chosen="$(printf '`%s`' "${@:4}")" \
-    '/^-- Current Database: / { skip = chosen != "``" && !index(chosen, $4) } !skip' |
-  LC_ALL=C sed --regexp-extended 's/^(CREATE DATABASE .*|USE )`([^`]+)`/\1`\2_restored`/
+  LC_ALL=C awk -v chosen="$(printf '`%s`' "${@:4}")" -v count_file="$folder/table-count" '
+    /^-- Current Database: / { skip = chosen != "``" && !index(chosen, $4) }
+    skip { next }
+    /^CREATE TABLE / { tables++ }
+    { print }
+    END { print tables + 0 >count_file }' |
+  LC_ALL=C sed --regexp-extended 's/^(CREATE DATABASE .*|USE )`([^`]+)`/\1`\2'"$restored"'`/
     s/^(SET @OLD_AUTOCOMMIT=@@AUTOCOMMIT, @@AUTOCOMMIT=)0;$/\11;/' |
   mariadb "${server[@]}"
 
@@ -45,16 +53,21 @@ moves() {
     WHERE table_schema = '$1' AND table_type = 'BASE TABLE'"
 }
 # A database that was still empty at the time of the backup keeps its tables.
-filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '_restored$'")
+filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '$restored$'")
 all=$(for new in $filled; do
-  name=${new%_restored}
+  name=${new%"$restored"}
   character="CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci"
-  sql "CREATE DATABASE IF NOT EXISTS \`$name\` $character; CREATE DATABASE \`${name}_replaced\` $character"
-  moves "$name" "${name}_replaced"
+  sql "CREATE DATABASE IF NOT EXISTS \`$name\` $character; CREATE DATABASE \`$name$replaced\` $character"
+  moves "$name" "$name$replaced"
   moves "$new" "$name"
-done | paste --serial --delimiters=,)
+done)
+# If a table is dropped after this check, RENAME TABLE fails as a whole.
+if [ "$(grep --count "$restored" <<<"$all")" != "$(<"$folder/table-count")" ]; then
+  echo "Loaded tables are missing, probably because another restore started. This restore replaced no data." >&2
+  exit 1
+fi
 
-bash "${0%/*}/advance-counters.sh" "${server[@]}"
+bash "${0%/*}/advance-counters.sh" "$restored" "${server[@]}"
 
 # Before the swap, so that the restore never looks finished without its keys. See restore-state.sh.
 sql "DROP TABLE IF EXISTS genestack.pending_restore;
@@ -68,8 +81,8 @@ mariadb "${server[@]}" --delimiter=// -e "BEGIN NOT ATOMIC
   DECLARE CONTINUE HANDLER FOR 1094 BEGIN END; # it has ended itself
   $end_others;
 END"
-sql "SET lock_wait_timeout = 60; RENAME TABLE $all;
+sql "SET lock_wait_timeout = 60; RENAME TABLE $(paste --serial --delimiters=, <<<"$all");
   INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP())"
-drop restored
-drop replaced
+drop "$restored"
+drop "$replaced"
 echo "$restore: done"

@@ -30,7 +30,6 @@ check() {
 
 case $action in
 check) check "$3" "$4" ;;
-# Not DELETE: backups exclude this database, so a row event for it would fail when the binary log is replayed.
 finish) sql "DROP TABLE IF EXISTS genestack.pending_restore" ;;
 *) exit 2 ;;
 esac

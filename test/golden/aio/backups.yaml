@@ -317,7 +317,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-5a53aede2fbe
+                      name: backup-direct-restore-programs-e6553a894095
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -478,7 +478,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-209f36f9b419
+                      name: backup-drill-programs-cd42d66eb849
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -2217,17 +2217,17 @@ metadata:
   name: backup-before-programs-e3457f566387
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-5a53aede2fbe
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-e6553a894095
 apiVersion: v1
 data:
   advance-counters.sh: |
     #!/bin/bash
-    # Raises the AUTO_INCREMENT counters of the databases *_restored above every id that was issued before the restore. Ids outlive
+    # Raises the AUTO_INCREMENT counters of the staging databases above every id that was issued before the restore. Ids outlive
     # their rows: Nova derives libvirt's domain names from them.
     #
-    #   advance-counters.sh OPTION...      OPTION: of MariaDB's clients, to reach the server
+    #   advance-counters.sh SUFFIX OPTION...      SUFFIX: of their names; OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
-    server=("$@")
+    suffix=$1 server=("${@:2}")
     sql() { mariadb "${server[@]}" --batch --skip-column-names; }
     # For rows that the services insert until the tables are swapped.
     headroom=1000
@@ -2245,8 +2245,8 @@ data:
       FROM information_schema.tables restored
       JOIN information_schema.columns id USING (table_schema, table_name)
       LEFT JOIN information_schema.tables live
-        ON CONCAT(live.table_schema, '_restored') = restored.table_schema AND live.table_name = restored.table_name
-      WHERE restored.table_schema REGEXP '_restored$' AND id.extra LIKE '%auto_increment%'")
+        ON CONCAT(live.table_schema, '$suffix') = restored.table_schema AND live.table_name = restored.table_name
+      WHERE restored.table_schema REGEXP '$suffix$' AND id.extra LIKE '%auto_increment%'")
     sql <<<"$statements"
   backup_crypto.py: |
     """Encrypts the files of a backup with GnuPG, and authenticates its manifest and log. All keys derive from BACKUP_KEY.
@@ -3378,8 +3378,9 @@ data:
         1'
     }
     mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
-    # Backups hold no accounts, so statements that change one do not find it.
-    if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp '^ERROR (1133|1141|1396) '; then exit 1; fi
+    # Statements fail on what a dump excludes: accounts, the record of restores, and staging databases that a restore drops.
+    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*_(restored|replaced)')"
+    if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp "$excluded"; then exit 1; fi
     bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"
   restore-databases.sh: |
     #!/bin/bash
@@ -3396,12 +3397,16 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     # On standard input, because the statement that swaps the tables can exceed Linux's 128 KiB for one argument.
     sql() { mariadb "${server[@]}" --batch --skip-column-names <<<"$1"; }
-    ending() { sql "SELECT schema_name FROM information_schema.schemata WHERE schema_name REGEXP '_$1$'"; }
-    drop() { ending "$1" | while read -r name; do sql "DROP DATABASE \`$name\`"; done; }
+    ending() { sql "SELECT schema_name FROM information_schema.schemata WHERE schema_name REGEXP '$1$'"; }
+    drop() { ending "$1" | while read -r name; do sql "DROP DATABASE IF EXISTS \`$name\`"; done; }
 
-    # What an interrupted restore has left.
-    drop restored
-    drop replaced
+    # Galera has no cluster-wide locks. With its own staging databases, a restore cannot swap in what another one is still loading.
+    printf -v attempt %06x $((SRANDOM >> 8))
+    restored=_${attempt}_restored replaced=_${attempt}_replaced
+
+    # What an interrupted restore has left. A restore that is still loading fails.
+    drop _restored
+    drop _replaced
 
     sql "CREATE DATABASE IF NOT EXISTS genestack;
       CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
@@ -3418,9 +3423,13 @@ data:
     # Older dumps load each table in one transaction, which Galera rejects above wsrep_max_ws_size.
     # shellcheck disable=SC2016
     zstd --decompress --stdout "$folder/databases.sql.zst" |
-      LC_ALL=C awk -v chosen="$(printf '`%s`' "${@:4}")" \
-        '/^-- Current Database: / { skip = chosen != "``" && !index(chosen, $4) } !skip' |
-      LC_ALL=C sed --regexp-extended 's/^(CREATE DATABASE .*|USE )`([^`]+)`/\1`\2_restored`/
+      LC_ALL=C awk -v chosen="$(printf '`%s`' "${@:4}")" -v count_file="$folder/table-count" '
+        /^-- Current Database: / { skip = chosen != "``" && !index(chosen, $4) }
+        skip { next }
+        /^CREATE TABLE / { tables++ }
+        { print }
+        END { print tables + 0 >count_file }' |
+      LC_ALL=C sed --regexp-extended 's/^(CREATE DATABASE .*|USE )`([^`]+)`/\1`\2'"$restored"'`/
         s/^(SET @OLD_AUTOCOMMIT=@@AUTOCOMMIT, @@AUTOCOMMIT=)0;$/\11;/' |
       mariadb "${server[@]}"
 
@@ -3429,16 +3438,21 @@ data:
         WHERE table_schema = '$1' AND table_type = 'BASE TABLE'"
     }
     # A database that was still empty at the time of the backup keeps its tables.
-    filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '_restored$'")
+    filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '$restored$'")
     all=$(for new in $filled; do
-      name=${new%_restored}
+      name=${new%"$restored"}
       character="CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci"
-      sql "CREATE DATABASE IF NOT EXISTS \`$name\` $character; CREATE DATABASE \`${name}_replaced\` $character"
-      moves "$name" "${name}_replaced"
+      sql "CREATE DATABASE IF NOT EXISTS \`$name\` $character; CREATE DATABASE \`$name$replaced\` $character"
+      moves "$name" "$name$replaced"
       moves "$new" "$name"
-    done | paste --serial --delimiters=,)
+    done)
+    # If a table is dropped after this check, RENAME TABLE fails as a whole.
+    if [ "$(grep --count "$restored" <<<"$all")" != "$(<"$folder/table-count")" ]; then
+      echo "Loaded tables are missing, probably because another restore started. This restore replaced no data." >&2
+      exit 1
+    fi
 
-    bash "${0%/*}/advance-counters.sh" "${server[@]}"
+    bash "${0%/*}/advance-counters.sh" "$restored" "${server[@]}"
 
     # Before the swap, so that the restore never looks finished without its keys. See restore-state.sh.
     sql "DROP TABLE IF EXISTS genestack.pending_restore;
@@ -3452,10 +3466,10 @@ data:
       DECLARE CONTINUE HANDLER FOR 1094 BEGIN END; # it has ended itself
       $end_others;
     END"
-    sql "SET lock_wait_timeout = 60; RENAME TABLE $all;
+    sql "SET lock_wait_timeout = 60; RENAME TABLE $(paste --serial --delimiters=, <<<"$all");
       INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP())"
-    drop restored
-    drop replaced
+    drop "$restored"
+    drop "$replaced"
     echo "$restore: done"
   restore-state.sh: |
     #!/bin/bash
@@ -3490,7 +3504,6 @@ data:
 
     case $action in
     check) check "$3" "$4" ;;
-    # Not DELETE: backups exclude this database, so a row event for it would fail when the binary log is replayed.
     finish) sql "DROP TABLE IF EXISTS genestack.pending_restore" ;;
     *) exit 2 ;;
     esac
@@ -3681,20 +3694,20 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-5a53aede2fbe
+  name: backup-direct-restore-programs-e6553a894095
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-209f36f9b419
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-cd42d66eb849
 apiVersion: v1
 data:
   advance-counters.sh: |
     #!/bin/bash
-    # Raises the AUTO_INCREMENT counters of the databases *_restored above every id that was issued before the restore. Ids outlive
+    # Raises the AUTO_INCREMENT counters of the staging databases above every id that was issued before the restore. Ids outlive
     # their rows: Nova derives libvirt's domain names from them.
     #
-    #   advance-counters.sh OPTION...      OPTION: of MariaDB's clients, to reach the server
+    #   advance-counters.sh SUFFIX OPTION...      SUFFIX: of their names; OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
-    server=("$@")
+    suffix=$1 server=("${@:2}")
     sql() { mariadb "${server[@]}" --batch --skip-column-names; }
     # For rows that the services insert until the tables are swapped.
     headroom=1000
@@ -3712,8 +3725,8 @@ data:
       FROM information_schema.tables restored
       JOIN information_schema.columns id USING (table_schema, table_name)
       LEFT JOIN information_schema.tables live
-        ON CONCAT(live.table_schema, '_restored') = restored.table_schema AND live.table_name = restored.table_name
-      WHERE restored.table_schema REGEXP '_restored$' AND id.extra LIKE '%auto_increment%'")
+        ON CONCAT(live.table_schema, '$suffix') = restored.table_schema AND live.table_name = restored.table_name
+      WHERE restored.table_schema REGEXP '$suffix$' AND id.extra LIKE '%auto_increment%'")
     sql <<<"$statements"
   backup_crypto.py: |
     """Encrypts the files of a backup with GnuPG, and authenticates its manifest and log. All keys derive from BACKUP_KEY.
@@ -4845,8 +4858,9 @@ data:
         1'
     }
     mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
-    # Backups hold no accounts, so statements that change one do not find it.
-    if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp '^ERROR (1133|1141|1396) '; then exit 1; fi
+    # Statements fail on what a dump excludes: accounts, the record of restores, and staging databases that a restore drops.
+    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*_(restored|replaced)')"
+    if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp "$excluded"; then exit 1; fi
     bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"
   restore-databases.sh: |
     #!/bin/bash
@@ -4863,12 +4877,16 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     # On standard input, because the statement that swaps the tables can exceed Linux's 128 KiB for one argument.
     sql() { mariadb "${server[@]}" --batch --skip-column-names <<<"$1"; }
-    ending() { sql "SELECT schema_name FROM information_schema.schemata WHERE schema_name REGEXP '_$1$'"; }
-    drop() { ending "$1" | while read -r name; do sql "DROP DATABASE \`$name\`"; done; }
+    ending() { sql "SELECT schema_name FROM information_schema.schemata WHERE schema_name REGEXP '$1$'"; }
+    drop() { ending "$1" | while read -r name; do sql "DROP DATABASE IF EXISTS \`$name\`"; done; }
 
-    # What an interrupted restore has left.
-    drop restored
-    drop replaced
+    # Galera has no cluster-wide locks. With its own staging databases, a restore cannot swap in what another one is still loading.
+    printf -v attempt %06x $((SRANDOM >> 8))
+    restored=_${attempt}_restored replaced=_${attempt}_replaced
+
+    # What an interrupted restore has left. A restore that is still loading fails.
+    drop _restored
+    drop _replaced
 
     sql "CREATE DATABASE IF NOT EXISTS genestack;
       CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
@@ -4885,9 +4903,13 @@ data:
     # Older dumps load each table in one transaction, which Galera rejects above wsrep_max_ws_size.
     # shellcheck disable=SC2016
     zstd --decompress --stdout "$folder/databases.sql.zst" |
-      LC_ALL=C awk -v chosen="$(printf '`%s`' "${@:4}")" \
-        '/^-- Current Database: / { skip = chosen != "``" && !index(chosen, $4) } !skip' |
-      LC_ALL=C sed --regexp-extended 's/^(CREATE DATABASE .*|USE )`([^`]+)`/\1`\2_restored`/
+      LC_ALL=C awk -v chosen="$(printf '`%s`' "${@:4}")" -v count_file="$folder/table-count" '
+        /^-- Current Database: / { skip = chosen != "``" && !index(chosen, $4) }
+        skip { next }
+        /^CREATE TABLE / { tables++ }
+        { print }
+        END { print tables + 0 >count_file }' |
+      LC_ALL=C sed --regexp-extended 's/^(CREATE DATABASE .*|USE )`([^`]+)`/\1`\2'"$restored"'`/
         s/^(SET @OLD_AUTOCOMMIT=@@AUTOCOMMIT, @@AUTOCOMMIT=)0;$/\11;/' |
       mariadb "${server[@]}"
 
@@ -4896,16 +4918,21 @@ data:
         WHERE table_schema = '$1' AND table_type = 'BASE TABLE'"
     }
     # A database that was still empty at the time of the backup keeps its tables.
-    filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '_restored$'")
+    filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '$restored$'")
     all=$(for new in $filled; do
-      name=${new%_restored}
+      name=${new%"$restored"}
       character="CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci"
-      sql "CREATE DATABASE IF NOT EXISTS \`$name\` $character; CREATE DATABASE \`${name}_replaced\` $character"
-      moves "$name" "${name}_replaced"
+      sql "CREATE DATABASE IF NOT EXISTS \`$name\` $character; CREATE DATABASE \`$name$replaced\` $character"
+      moves "$name" "$name$replaced"
       moves "$new" "$name"
-    done | paste --serial --delimiters=,)
+    done)
+    # If a table is dropped after this check, RENAME TABLE fails as a whole.
+    if [ "$(grep --count "$restored" <<<"$all")" != "$(<"$folder/table-count")" ]; then
+      echo "Loaded tables are missing, probably because another restore started. This restore replaced no data." >&2
+      exit 1
+    fi
 
-    bash "${0%/*}/advance-counters.sh" "${server[@]}"
+    bash "${0%/*}/advance-counters.sh" "$restored" "${server[@]}"
 
     # Before the swap, so that the restore never looks finished without its keys. See restore-state.sh.
     sql "DROP TABLE IF EXISTS genestack.pending_restore;
@@ -4919,10 +4946,10 @@ data:
       DECLARE CONTINUE HANDLER FOR 1094 BEGIN END; # it has ended itself
       $end_others;
     END"
-    sql "SET lock_wait_timeout = 60; RENAME TABLE $all;
+    sql "SET lock_wait_timeout = 60; RENAME TABLE $(paste --serial --delimiters=, <<<"$all");
       INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP())"
-    drop restored
-    drop replaced
+    drop "$restored"
+    drop "$replaced"
     echo "$restore: done"
   restore_points.py: |
     """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/backups.md.
@@ -5142,7 +5169,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-209f36f9b419
+  name: backup-drill-programs-cd42d66eb849
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4
