@@ -9,6 +9,7 @@ import { prepareTools } from "./up";
 
 const aside = `${state}.aside`;
 const command = "make test or make bench";
+const recovery = `make destroy && mv ${aside} ${state}`;
 
 /** For work on a cluster that starts from nothing. One that is there is stopped meanwhile, and its data comes back afterwards. */
 export async function withEmptyCluster<T>(work: () => Promise<T>): Promise<T> {
@@ -16,14 +17,16 @@ export async function withEmptyCluster<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } finally {
-    await exclusively(command, bringBack);
+    await exclusively(command, bringBack).finally(() => {
+      if (existsSync(aside)) console.error(`your previous cluster is still set aside\n  fix: ${recovery}`);
+    });
   }
 }
 
 async function setAside(): Promise<void> {
   if (existsSync(aside))
     throw new UserError(`${aside} holds the data of a cluster that an earlier benchmark or test set aside`, {
-      remedy: `make destroy && mv ${aside} ${state}`,
+      remedy: recovery,
     });
   await stopCluster();
   await forgetSalts();
