@@ -64,7 +64,7 @@ describe("On three Galera nodes", { skip }, () => {
     const namespaces = ["--net", "--pid", "--fork", "--kill-child", `--mount-proc=${root}/proc`];
     const start =
       'ip link set lo up && exec chroot --userspec=mysql "$0" env -i PATH=/usr/sbin:/usr/bin bash /galera.sh';
-    const output = await run("unshare", [...namespaces, "sh", "-c", start, root], { timeout: 300 });
+    const output = await run("unshare", [...namespaces, "sh", "-c", start, root], { timeout: 600 });
     observed = Object.fromEntries(output.split("\n").map((line) => line.split("=")));
   });
   after(() => rmSync(folder, { recursive: true }));
@@ -103,8 +103,16 @@ describe("On three Galera nodes", { skip }, () => {
     assert.deepEqual([observed.stacks, observed.dumps], ["2", "1"]);
   });
 
-  test("a restore drops what an interrupted one left, and starts a new dump for the log", () => {
-    assert.deepEqual([observed.staging, observed.dumpsAfterRestore], ["0", "2"]);
+  test("a restore drops what an interrupted one left", () => {
+    assert.equal(observed.databases, "nova");
+  });
+
+  test("the log gets a new dump once a restore has written its keys", () => {
+    assert.deepEqual([observed.dumpsBeforeKeys, observed.dumpsAfterRestore], ["1", "2"]);
+  });
+
+  test("a system-versioned table in a database with a name of 55 characters is restored", () => {
+    assert.equal(observed.unusual, "7");
   });
 
   test("the restore test fails where a real restore would", () => {

@@ -10,7 +10,7 @@ sql() { mariadb "${server[@]}" --batch --skip-column-names; }
 counts=$(sql <<<"SELECT CONCAT('SELECT ''', table_schema, ''' AS name, COUNT(*) AS number
     FROM \`', table_schema, '\`.\`', table_name, '\` WHERE created_at > ''$moment''')
   FROM information_schema.columns JOIN information_schema.tables USING (table_schema, table_name)
-  WHERE column_name = 'created_at' AND table_type = 'BASE TABLE' AND table_schema NOT REGEXP '_(restored|replaced)$'" |
+  WHERE column_name = 'created_at' AND table_type = 'BASE TABLE' AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'" |
   sed 's/\\n/ /g; $!s/$/ UNION ALL/')
 [ -z "$counts" ] ||
   sql <<<"SELECT name, SUM(number) FROM ($counts) AS counts GROUP BY name HAVING SUM(number) > 0 ORDER BY name"

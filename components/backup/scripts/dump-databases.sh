@@ -8,7 +8,7 @@ folder=$1 server=("${@:2}")
 bash "${0%/*}/wait-for-database.sh" "${server[@]}"
 sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
 own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-  AND table_schema NOT REGEXP '_(restored|replaced)$'"
+  AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
 # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
 databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
   WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"

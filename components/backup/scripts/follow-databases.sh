@@ -17,8 +17,13 @@ sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
 now() { date --utc +%Y%m%dT%H%M%SZ; }
 # The server's name, and its last transaction at a file and position of its binary log.
 state() { sql "SELECT @@hostname, BINLOG_GTID_POS('$1', $2)"; }
-# The first restore creates the table.
-restore_count() { sql "SELECT COUNT(*) FROM genestack.restores" 2>/dev/null || echo 0; }
+
+# Without the restore that has yet to write its keys, which are saved with the dump. Either table may be missing.
+restore_count() {
+  local pending
+  pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
+  sql "SELECT COUNT(*) FROM genestack.restores WHERE name <> '$pending'" 2>/dev/null || echo 0
+}
 
 # Writes the log of a dump until its folder is deleted, or the server has another binary log. A failed read is repeated.
 follow() {

@@ -16,12 +16,12 @@ ending() { sql "SELECT schema_name FROM information_schema.schemata WHERE schema
 drop() { ending "$1" | while read -r name; do sql "DROP DATABASE IF EXISTS \`$name\`"; done; }
 
 # Galera has no cluster-wide locks. With its own staging databases, a restore cannot swap in what another one is still loading.
-printf -v attempt %06x $((SRANDOM >> 8))
-restored=_${attempt}_restored replaced=_${attempt}_replaced
+# The suffix leaves 55 of MariaDB's 64 characters for the name.
+printf -v attempt %05x $((SRANDOM >> 12))
+restored=@new$attempt replaced=@old$attempt
 
-# What an interrupted restore has left. A restore that is still loading fails.
-drop _restored
-drop _replaced
+# What an interrupted restore has left, also under the suffixes of 96358fd. A restore that is still loading fails.
+drop '(@(new|old).{5}|_restored|_replaced)'
 
 sql "CREATE DATABASE IF NOT EXISTS genestack;
   CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
@@ -50,7 +50,7 @@ zstd --decompress --stdout "$folder/databases.sql.zst" |
 
 moves() {
   sql "SELECT CONCAT('\`$1\`.\`', table_name, '\` TO \`$2\`.\`', table_name, '\`') FROM information_schema.tables
-    WHERE table_schema = '$1' AND table_type = 'BASE TABLE'"
+    WHERE table_schema = '$1' AND table_type IN ('BASE TABLE', 'SYSTEM VERSIONED')"
 }
 # A database that was still empty at the time of the backup keeps its tables.
 filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '$restored$'")

@@ -8,7 +8,7 @@ server=("$@")
 bash "${0%/*}/wait-for-database.sh" "${server[@]}"
 sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
 own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-  AND table_schema NOT REGEXP '_(restored|replaced)$'"
+  AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
 
 # Found by their column, because some services rename the table alembic_version or have several.
 revisions=$(sql "SELECT CONCAT('UNION ALL SELECT ''', table_schema, ''', CRC32(version_num) FROM \`', table_schema, '\`.\`', table_name, '\`')

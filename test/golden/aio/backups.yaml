@@ -317,7 +317,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-e6553a894095
+                      name: backup-direct-restore-programs-7965a2bfb553
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -478,7 +478,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-cd42d66eb849
+                      name: backup-drill-programs-79071f895c18
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -658,7 +658,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-e3457f566387
+                      name: backup-before-programs-6d1b5484be08
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -666,7 +666,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-4e2302c898f5
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-d88b9d95c0bc
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -678,7 +678,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-4e2302c898f5
+  name: backup-before-d88b9d95c0bc
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -828,7 +828,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-e3457f566387
+                  name: backup-before-programs-6d1b5484be08
         - emptyDir: {}
           name: work
 ---
@@ -924,7 +924,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-e3457f566387
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-6d1b5484be08
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -1835,7 +1835,7 @@ data:
     counts=$(sql <<<"SELECT CONCAT('SELECT ''', table_schema, ''' AS name, COUNT(*) AS number
         FROM \`', table_schema, '\`.\`', table_name, '\` WHERE created_at > ''$moment''')
       FROM information_schema.columns JOIN information_schema.tables USING (table_schema, table_name)
-      WHERE column_name = 'created_at' AND table_type = 'BASE TABLE' AND table_schema NOT REGEXP '_(restored|replaced)$'" |
+      WHERE column_name = 'created_at' AND table_type = 'BASE TABLE' AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'" |
       sed 's/\\n/ /g; $!s/$/ UNION ALL/')
     [ -z "$counts" ] ||
       sql <<<"SELECT name, SUM(number) FROM ($counts) AS counts GROUP BY name HAVING SUM(number) > 0 ORDER BY name"
@@ -1850,7 +1850,7 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
     # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
     databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
       WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
@@ -2162,7 +2162,7 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
 
     # Found by their column, because some services rename the table alembic_version or have several.
     revisions=$(sql "SELECT CONCAT('UNION ALL SELECT ''', table_schema, ''', CRC32(version_num) FROM \`', table_schema, '\`.\`', table_name, '\`')
@@ -2214,10 +2214,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-e3457f566387
+  name: backup-before-programs-6d1b5484be08
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-e6553a894095
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-7965a2bfb553
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3154,7 +3154,7 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
     # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
     databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
       WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
@@ -3379,7 +3379,7 @@ data:
     }
     mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
     # Statements fail on what a dump excludes: accounts, the record of restores, and staging databases that a restore drops.
-    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*_(restored|replaced)')"
+    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*(@(new|old).{5}|_restored|_replaced)')"
     if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp "$excluded"; then exit 1; fi
     bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"
   restore-databases.sh: |
@@ -3401,12 +3401,12 @@ data:
     drop() { ending "$1" | while read -r name; do sql "DROP DATABASE IF EXISTS \`$name\`"; done; }
 
     # Galera has no cluster-wide locks. With its own staging databases, a restore cannot swap in what another one is still loading.
-    printf -v attempt %06x $((SRANDOM >> 8))
-    restored=_${attempt}_restored replaced=_${attempt}_replaced
+    # The suffix leaves 55 of MariaDB's 64 characters for the name.
+    printf -v attempt %05x $((SRANDOM >> 12))
+    restored=@new$attempt replaced=@old$attempt
 
-    # What an interrupted restore has left. A restore that is still loading fails.
-    drop _restored
-    drop _replaced
+    # What an interrupted restore has left, also under the suffixes of 96358fd. A restore that is still loading fails.
+    drop '(@(new|old).{5}|_restored|_replaced)'
 
     sql "CREATE DATABASE IF NOT EXISTS genestack;
       CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
@@ -3435,7 +3435,7 @@ data:
 
     moves() {
       sql "SELECT CONCAT('\`$1\`.\`', table_name, '\` TO \`$2\`.\`', table_name, '\`') FROM information_schema.tables
-        WHERE table_schema = '$1' AND table_type = 'BASE TABLE'"
+        WHERE table_schema = '$1' AND table_type IN ('BASE TABLE', 'SYSTEM VERSIONED')"
     }
     # A database that was still empty at the time of the backup keeps its tables.
     filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '$restored$'")
@@ -3619,7 +3619,7 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
 
     # Found by their column, because some services rename the table alembic_version or have several.
     revisions=$(sql "SELECT CONCAT('UNION ALL SELECT ''', table_schema, ''', CRC32(version_num) FROM \`', table_schema, '\`.\`', table_name, '\`')
@@ -3694,10 +3694,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-e6553a894095
+  name: backup-direct-restore-programs-7965a2bfb553
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-cd42d66eb849
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-79071f895c18
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4634,7 +4634,7 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
     # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
     databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
       WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
@@ -4859,7 +4859,7 @@ data:
     }
     mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
     # Statements fail on what a dump excludes: accounts, the record of restores, and staging databases that a restore drops.
-    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*_(restored|replaced)')"
+    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*(@(new|old).{5}|_restored|_replaced)')"
     if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp "$excluded"; then exit 1; fi
     bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"
   restore-databases.sh: |
@@ -4881,12 +4881,12 @@ data:
     drop() { ending "$1" | while read -r name; do sql "DROP DATABASE IF EXISTS \`$name\`"; done; }
 
     # Galera has no cluster-wide locks. With its own staging databases, a restore cannot swap in what another one is still loading.
-    printf -v attempt %06x $((SRANDOM >> 8))
-    restored=_${attempt}_restored replaced=_${attempt}_replaced
+    # The suffix leaves 55 of MariaDB's 64 characters for the name.
+    printf -v attempt %05x $((SRANDOM >> 12))
+    restored=@new$attempt replaced=@old$attempt
 
-    # What an interrupted restore has left. A restore that is still loading fails.
-    drop _restored
-    drop _replaced
+    # What an interrupted restore has left, also under the suffixes of 96358fd. A restore that is still loading fails.
+    drop '(@(new|old).{5}|_restored|_replaced)'
 
     sql "CREATE DATABASE IF NOT EXISTS genestack;
       CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
@@ -4915,7 +4915,7 @@ data:
 
     moves() {
       sql "SELECT CONCAT('\`$1\`.\`', table_name, '\` TO \`$2\`.\`', table_name, '\`') FROM information_schema.tables
-        WHERE table_schema = '$1' AND table_type = 'BASE TABLE'"
+        WHERE table_schema = '$1' AND table_type IN ('BASE TABLE', 'SYSTEM VERSIONED')"
     }
     # A database that was still empty at the time of the backup keeps its tables.
     filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '$restored$'")
@@ -5063,7 +5063,7 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
 
     # Found by their column, because some services rename the table alembic_version or have several.
     revisions=$(sql "SELECT CONCAT('UNION ALL SELECT ''', table_schema, ''', CRC32(version_num) FROM \`', table_schema, '\`.\`', table_name, '\`')
@@ -5169,7 +5169,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-cd42d66eb849
+  name: backup-drill-programs-79071f895c18
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4

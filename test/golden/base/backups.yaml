@@ -319,7 +319,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-e6553a894095
+                      name: backup-direct-restore-programs-7965a2bfb553
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -480,7 +480,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-cd42d66eb849
+                      name: backup-drill-programs-79071f895c18
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -660,7 +660,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-e3457f566387
+                      name: backup-before-programs-6d1b5484be08
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -668,7 +668,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-d9dcd43f7e80
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-cecdc17c3220
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -680,7 +680,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-d9dcd43f7e80
+  name: backup-before-cecdc17c3220
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -830,7 +830,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-e3457f566387
+                  name: backup-before-programs-6d1b5484be08
         - emptyDir: {}
           name: work
 ---
@@ -926,7 +926,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-e3457f566387
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-6d1b5484be08
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -1837,7 +1837,7 @@ data:
     counts=$(sql <<<"SELECT CONCAT('SELECT ''', table_schema, ''' AS name, COUNT(*) AS number
         FROM \`', table_schema, '\`.\`', table_name, '\` WHERE created_at > ''$moment''')
       FROM information_schema.columns JOIN information_schema.tables USING (table_schema, table_name)
-      WHERE column_name = 'created_at' AND table_type = 'BASE TABLE' AND table_schema NOT REGEXP '_(restored|replaced)$'" |
+      WHERE column_name = 'created_at' AND table_type = 'BASE TABLE' AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'" |
       sed 's/\\n/ /g; $!s/$/ UNION ALL/')
     [ -z "$counts" ] ||
       sql <<<"SELECT name, SUM(number) FROM ($counts) AS counts GROUP BY name HAVING SUM(number) > 0 ORDER BY name"
@@ -1852,7 +1852,7 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
     # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
     databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
       WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
@@ -2164,7 +2164,7 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
 
     # Found by their column, because some services rename the table alembic_version or have several.
     revisions=$(sql "SELECT CONCAT('UNION ALL SELECT ''', table_schema, ''', CRC32(version_num) FROM \`', table_schema, '\`.\`', table_name, '\`')
@@ -2216,10 +2216,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-e3457f566387
+  name: backup-before-programs-6d1b5484be08
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-e6553a894095
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-7965a2bfb553
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3156,7 +3156,7 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
     # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
     databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
       WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
@@ -3381,7 +3381,7 @@ data:
     }
     mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
     # Statements fail on what a dump excludes: accounts, the record of restores, and staging databases that a restore drops.
-    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*_(restored|replaced)')"
+    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*(@(new|old).{5}|_restored|_replaced)')"
     if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp "$excluded"; then exit 1; fi
     bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"
   restore-databases.sh: |
@@ -3403,12 +3403,12 @@ data:
     drop() { ending "$1" | while read -r name; do sql "DROP DATABASE IF EXISTS \`$name\`"; done; }
 
     # Galera has no cluster-wide locks. With its own staging databases, a restore cannot swap in what another one is still loading.
-    printf -v attempt %06x $((SRANDOM >> 8))
-    restored=_${attempt}_restored replaced=_${attempt}_replaced
+    # The suffix leaves 55 of MariaDB's 64 characters for the name.
+    printf -v attempt %05x $((SRANDOM >> 12))
+    restored=@new$attempt replaced=@old$attempt
 
-    # What an interrupted restore has left. A restore that is still loading fails.
-    drop _restored
-    drop _replaced
+    # What an interrupted restore has left, also under the suffixes of 96358fd. A restore that is still loading fails.
+    drop '(@(new|old).{5}|_restored|_replaced)'
 
     sql "CREATE DATABASE IF NOT EXISTS genestack;
       CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
@@ -3437,7 +3437,7 @@ data:
 
     moves() {
       sql "SELECT CONCAT('\`$1\`.\`', table_name, '\` TO \`$2\`.\`', table_name, '\`') FROM information_schema.tables
-        WHERE table_schema = '$1' AND table_type = 'BASE TABLE'"
+        WHERE table_schema = '$1' AND table_type IN ('BASE TABLE', 'SYSTEM VERSIONED')"
     }
     # A database that was still empty at the time of the backup keeps its tables.
     filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '$restored$'")
@@ -3621,7 +3621,7 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
 
     # Found by their column, because some services rename the table alembic_version or have several.
     revisions=$(sql "SELECT CONCAT('UNION ALL SELECT ''', table_schema, ''', CRC32(version_num) FROM \`', table_schema, '\`.\`', table_name, '\`')
@@ -3696,10 +3696,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-e6553a894095
+  name: backup-direct-restore-programs-7965a2bfb553
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-cd42d66eb849
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-79071f895c18
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4636,7 +4636,7 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
     # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
     databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
       WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
@@ -4861,7 +4861,7 @@ data:
     }
     mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
     # Statements fail on what a dump excludes: accounts, the record of restores, and staging databases that a restore drops.
-    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*_(restored|replaced)')"
+    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*(@(new|old).{5}|_restored|_replaced)')"
     if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp "$excluded"; then exit 1; fi
     bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"
   restore-databases.sh: |
@@ -4883,12 +4883,12 @@ data:
     drop() { ending "$1" | while read -r name; do sql "DROP DATABASE IF EXISTS \`$name\`"; done; }
 
     # Galera has no cluster-wide locks. With its own staging databases, a restore cannot swap in what another one is still loading.
-    printf -v attempt %06x $((SRANDOM >> 8))
-    restored=_${attempt}_restored replaced=_${attempt}_replaced
+    # The suffix leaves 55 of MariaDB's 64 characters for the name.
+    printf -v attempt %05x $((SRANDOM >> 12))
+    restored=@new$attempt replaced=@old$attempt
 
-    # What an interrupted restore has left. A restore that is still loading fails.
-    drop _restored
-    drop _replaced
+    # What an interrupted restore has left, also under the suffixes of 96358fd. A restore that is still loading fails.
+    drop '(@(new|old).{5}|_restored|_replaced)'
 
     sql "CREATE DATABASE IF NOT EXISTS genestack;
       CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
@@ -4917,7 +4917,7 @@ data:
 
     moves() {
       sql "SELECT CONCAT('\`$1\`.\`', table_name, '\` TO \`$2\`.\`', table_name, '\`') FROM information_schema.tables
-        WHERE table_schema = '$1' AND table_type = 'BASE TABLE'"
+        WHERE table_schema = '$1' AND table_type IN ('BASE TABLE', 'SYSTEM VERSIONED')"
     }
     # A database that was still empty at the time of the backup keeps its tables.
     filled=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE table_schema REGEXP '$restored$'")
@@ -5065,7 +5065,7 @@ data:
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
     own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '_(restored|replaced)$'"
+      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
 
     # Found by their column, because some services rename the table alembic_version or have several.
     revisions=$(sql "SELECT CONCAT('UNION ALL SELECT ''', table_schema, ''', CRC32(version_num) FROM \`', table_schema, '\`.\`', table_name, '\`')
@@ -5171,7 +5171,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-cd42d66eb849
+  name: backup-drill-programs-79071f895c18
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa
