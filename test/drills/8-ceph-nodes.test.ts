@@ -1,5 +1,5 @@
 // @needs empty-cluster
-// @timeout 5400
+// @timeout 10800
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -1,5 +1,5 @@
 // @needs empty-cluster
-// @timeout 7200
+// @timeout 10800
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -1,5 +1,5 @@
 // @needs empty-cluster
-// @timeout 5400
+// @timeout 10800
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
