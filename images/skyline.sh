@@ -1,11 +1,20 @@
 #!/bin/sh
-# Escapes the instance's log in the console's "View Full Log" window; $1 is the root of the file system.
-# The wheels' JavaScript bundles predate the fix, whatever their version: https://security.openstack.org/ossa/OSSA-2026-006.html
+# Patches the JavaScript bundles of Skyline's console; $1 is the root of the file system.
 set -eu
 cd "$1"/var/lib/openstack/lib/python3*/site-packages/skyline_console/static
+
 # Fails the build if no bundle matches, so that a new version gets a review.
-bundles=$(grep --files-with-matches '\.output,"</pre>' ./*.js)
-for bundle in $bundles; do
-  sed --in-place 's|\.output,"</pre>|.output.replace(/\&/g,"\&amp;").replace(/</g,"\&lt;"),"</pre>|g' "$bundle"
-  gzip --force --keep --no-name "$bundle"
-done
+replace() {
+  bundles=$(grep --files-with-matches "$1" ./*.js)
+  for bundle in $bundles; do
+    sed --in-place "s|$1|$2|g" "$bundle"
+    gzip --force --keep --no-name "$bundle"
+  done
+}
+
+# Escapes the instance's log in the "View Full Log" window. The wheels' bundles predate the fix, whatever their version:
+# https://security.openstack.org/ossa/OSSA-2026-006.html
+replace '\.output,"</pre>' '.output.replace(/\&/g,"\&amp;").replace(/</g,"\&lt;"),"</pre>'
+
+# Awaits the user's system roles. Otherwise admin pages redirect to the overview whenever Keystone answers after Neutron.
+replace 'this\.updateUserRoles(e),this\.setKeystoneToken(e)}' 'this.setKeystoneToken(e);return this.updateUserRoles(e)}'

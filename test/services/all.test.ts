@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { before, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { settingsOf } from "../../cli/images/stack";
 import { run } from "../../lib/run";
 import { versions } from "../../releases/versions";
 import type { ServiceName } from "../../settings/schema";
-import { inNewPage, openBrowser, screenshot } from "../support/browser";
+import { inNewPage, openBrowser, screenshot, waitForRow } from "../support/browser";
 import { endpoints, eventually, openstack, secret } from "../support/cloud";
 import { logIntoHorizon, logIntoSkyline } from "../support/dashboards";
 import { headersOf } from "../support/services";
@@ -196,3 +197,24 @@ for (const [dashboard, logIn] of [
       }
     });
   });
+
+test("Skyline opens an admin page when Keystone is slow to list the user's roles", async (context) => {
+  const browser = await openBrowser();
+  context.after(() => browser.close());
+  const { password } = await secret("keystone-admin");
+  await inNewPage(browser, async (page) => {
+    await logIntoSkyline(page, urls.skyline!, { user: "admin", password: password! });
+    await page.setRequestInterception(true);
+    const listsRoles = (url: string) => url.includes("/v3/system/users/");
+    page.on("request", async (request) => {
+      if (listsRoles(request.url())) await sleep(10_000);
+      await request.continue();
+    });
+    await Promise.all([
+      page.waitForResponse((response) => listsRoles(response.url())),
+      page.goto(`${urls.skyline}/ha/segments-admin`),
+    ]);
+    assert.equal(new URL(page.url()).pathname, "/ha/segments-admin");
+    await waitForRow(page, "nodes");
+  });
+});

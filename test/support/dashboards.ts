@@ -18,8 +18,11 @@ export async function logIntoHorizon(page: Page, url: string, { user, password }
 
 /** The same in Skyline. */
 export async function logIntoSkyline(page: Page, url: string, { user, password }: User) {
-  // The form is drawn anew, without what was typed, when the regions are known.
-  await page.goto(`${url}/auth/login?referer=/compute/instance`, { waitUntil: "networkidle0" });
+  await page.goto(`${url}/auth/login?referer=/compute/instance`);
+  // Loading the regions resets the form, and selects the only one.
+  await page.waitForSelector(
+    "#normal_login .ant-select:has(#normal_login_region) .ant-select-selection-item",
+  );
   // The name, with or without a domain.
   const name = await page.waitForSelector("#normal_login_domain", { visible: true });
   await name!.type(user);
