@@ -46,7 +46,12 @@ export async function lint(): Promise<string[]> {
     ["prettier", join(node, "prettier"), ["--check", "--log-level=warn", "--ignore-unknown"], changed],
     ["eslint", join(node, "eslint"), ["--max-warnings=0"], ending(/\.(ts|js|cjs|mjs)$/)],
     ["ruff", join(python, "ruff"), ["check", "--quiet"], ending(/\.py$/)],
-    ["shellcheck", join(python, "shellcheck"), [], ending(/\.sh$/)],
+    [
+      "shellcheck",
+      join(python, "shellcheck"),
+      ["--source-path=SCRIPTDIR", "--external-sources"],
+      ending(/\.sh$/),
+    ],
     ["actionlint", await buildGo(actionlint), ["-shellcheck", join(python, "shellcheck")], workflows],
   ];
   const failed: string[] = [];

@@ -225,7 +225,7 @@ function pod({ target }: BackupsArgs, login: string | undefined, scripts: string
     volumes: {
       ...{ ...volumes, work },
       configuration: { path: "/etc/backup", files: [configurationFile] },
-      programs: programs("restore_points.py", "wait-for-database.sh", ...scripts),
+      programs: programs("restore_points.py", "wait-for-database.sh", "restore-common.sh", ...scripts),
     },
     dependsOn: made ? ["Job/key"] : [],
   };

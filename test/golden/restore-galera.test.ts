@@ -115,6 +115,10 @@ describe("On three Galera nodes", { skip }, () => {
     assert.equal(observed.unusual, "7");
   });
 
+  test("the rows that a restore would lose include those of a system-versioned table", () => {
+    assert.equal(observed.newRows, `${"a".repeat(55)}\t1`);
+  });
+
   test("the restore test fails where a real restore would", () => {
     assert.equal(observed.restoreTest, "2 databases with 7 tables: loaded and checked");
     assert.match(observed.unrestorable!, /Incorrect database name/);

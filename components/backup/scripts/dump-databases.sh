@@ -4,14 +4,13 @@
 #
 #   dump-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server
 set -euo pipefail
+source "${0%/*}/restore-common.sh"
 folder=$1 server=("${@:2}")
 bash "${0%/*}/wait-for-database.sh" "${server[@]}"
 sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
-own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-  AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
 # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
 databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
-  WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
+  WHERE $backed_up AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
 
 tables() {
   sql "$databases" && bash "${0%/*}/schema-versions.sh" "${server[@]}" | tee "$folder/schemas.tsv"
@@ -20,10 +19,8 @@ tables() {
 dump() {
   # The backup is named after this file's modification time.
   sql "SELECT table_schema, SUM(data_length + index_length) FROM information_schema.tables
-    WHERE $own GROUP BY table_schema" >"$folder/databases.tsv"
-  # The restores that have finished (see restore-state.sh). Either table may be missing.
-  pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
-  sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" >"$folder/restores" 2>/dev/null || true
+    WHERE $backed_up GROUP BY table_schema" >"$folder/databases.tsv"
+  finished_restores >"$folder/restores"
   [ -s "$folder/databases.tsv" ] || exit 0
   listed=$(sql "$databases")
   readarray -t names <<<"$listed"

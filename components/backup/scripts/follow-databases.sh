@@ -11,6 +11,7 @@
 #   FOLDER/saved        all changes up to then are in the store; for the readiness probe
 #   FOLDER/seen         this script was not stuck; for the liveness probe
 set -euo pipefail
+source "${0%/*}/restore-common.sh"
 folder=$1 server=("${@:2}")
 bash "${0%/*}/wait-for-database.sh" "${server[@]}"
 sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
@@ -18,12 +19,8 @@ now() { date --utc +%Y%m%dT%H%M%SZ; }
 # The server's name, and its last transaction at a file and position of its binary log.
 state() { sql "SELECT @@hostname, BINLOG_GTID_POS('$1', $2)"; }
 
-# Without the restore that has yet to write its keys, which are saved with the dump. Either table may be missing.
-restore_count() {
-  local pending
-  pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
-  sql "SELECT COUNT(*) FROM genestack.restores WHERE name <> '$pending'" 2>/dev/null || echo 0
-}
+# Without the restore that has yet to write its keys, which are saved with the dump.
+restore_count() { finished_restores | wc --lines; }
 
 # Writes the log of a dump until its folder is deleted, or the server has another binary log. A failed read is repeated.
 follow() {

@@ -3,6 +3,7 @@
 #
 #   replay-log.sh FOLDER --socket=PATH
 set -euo pipefail
+source "${0%/*}/restore-common.sh"
 folder=$1 socket=$2
 # The log may change root's password.
 mariadb "$socket" --user=root -e "CREATE USER replay@localhost; GRANT ALL ON *.* TO replay@localhost WITH GRANT OPTION"
@@ -22,6 +23,6 @@ log() {
 }
 mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
 # Statements fail on what a dump excludes: accounts, the record of restores, and staging databases that a restore drops.
-excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*(@(new|old).{5}|_restored|_replaced)')"
+excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*$staging_suffix')"
 if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp "$excluded"; then exit 1; fi
 bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"

@@ -8,6 +8,7 @@
 # They are loaded beside today's, under names of their own, and take the place of these in one statement, which a server
 # completes or takes back: whatever fails before leaves the cloud as it was.
 set -euo pipefail
+source "${0%/*}/restore-common.sh"
 server=("$1" --user=root) folder=$2 restore=$3
 bash "${0%/*}/wait-for-database.sh" "${server[@]}"
 # On standard input, because the statement that swaps the tables can exceed Linux's 128 KiB for one argument.
@@ -20,8 +21,8 @@ drop() { ending "$1" | while read -r name; do sql "DROP DATABASE IF EXISTS \`$na
 printf -v attempt %05x $((SRANDOM >> 12))
 restored=@new$attempt replaced=@old$attempt
 
-# What an interrupted restore has left, also under the suffixes of 96358fd. A restore that is still loading fails.
-drop '(@(new|old).{5}|_restored|_replaced)'
+# What an interrupted restore has left. A restore that is still loading fails.
+drop "$staging_suffix"
 
 sql "CREATE DATABASE IF NOT EXISTS genestack;
   CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
