@@ -36,6 +36,7 @@ export class DatabaseAccount extends pulumi.ComponentResource {
   constructor(name: string, args: DatabaseAccountArgs, opts?: pulumi.ComponentResourceOptions) {
     super("genestack:infrastructure:DatabaseAccount", name, {}, opts);
     const { database, user } = args;
+    for (const warning of args.databases.flatMap(databaseNameWarnings)) void pulumi.log.warn(warning, this);
     this.user = user;
     this.databases = args.databases;
     this.host = database.host;
@@ -68,6 +69,19 @@ export class DatabaseAccount extends pulumi.ComponentResource {
     this.ready = [...databases, login, ...grants, ...(database.proxy ? [database.proxy] : [])];
     this.registerOutputs({ secretName: this.secretName, version });
   }
+}
+
+/** Names that restore-databases.sh cannot handle. Not an error, because released programs may have them. */
+function databaseNameWarnings(name: string): string[] {
+  if (/_(restored|replaced)$/i.test(name))
+    return [
+      `backups skip the database ${name}, and a restore drops it\n  fix: use a name that does not end in _restored or _replaced`,
+    ];
+  if (name.length > 55)
+    return [
+      `a backup with the database ${name} cannot be restored\n  fix: use a name of at most 55 characters`,
+    ];
+  return [];
 }
 
 /** Lets a user read some columns of `database.table`, which must exist. */

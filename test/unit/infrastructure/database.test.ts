@@ -136,6 +136,16 @@ test("an account waits for the server, a user for its Secret, a grant for user a
   ]);
 });
 
+test("a database name that a restore would drop or fail on gets a warning", async (context) => {
+  const warn = context.mock.method(console, "warn", () => {});
+  const names = ["restored_items", "a".repeat(55), "billing_restored", "b".repeat(56)];
+  await record((opts) => void new Database("mariadb", args, opts).account("billing", names));
+  const [dropped, tooLong, ...others] = warn.mock.calls.map((call) => call.arguments[0]);
+  assert.match(dropped, /billing_restored, and a restore drops it\n {2}fix:/);
+  assert.match(tooLong, /b{56} cannot be restored\n {2}fix:/);
+  assert.deepEqual(others, []);
+});
+
 test("a password is made for a URL and is never plain", async () => {
   let account!: DatabaseAccount;
   const { named, registrations } = await record((opts) => {
