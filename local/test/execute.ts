@@ -1,21 +1,24 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { project } from "../../lib/paths";
 import type { TestFile } from "./files";
+import { errorsIn, type Outcome } from "./report";
 import { unlistedSkips } from "./skips";
 
-/** Runs test files in one process group, and tells whether every test in them ran and passed. */
-export async function execute(files: TestFile[], env: Record<string, string>): Promise<boolean> {
+/** Runs test files in one process group. They pass if every test in them ran and passed. */
+export async function execute(files: TestFile[], env: Record<string, string>): Promise<Outcome> {
   const folder = mkdtempSync(join(tmpdir(), "genestack-test-"));
   const report = join(folder, "report.tap");
   try {
-    if (!(await spawnTests(files, env, report))) return false;
-    const skips = unlistedSkips(readFileSync(report, "utf8"));
+    const passed = await spawnTests(files, env, report);
+    const tap = existsSync(report) ? readFileSync(report, "utf8") : "";
+    if (!passed) return { passed, errors: errorsIn(tap) };
+    const skips = unlistedSkips(tap);
     for (const skip of skips) console.log(`✖ not listed in local/test/skips.ts: ${skip}`);
-    return skips.length === 0;
+    return { passed: skips.length === 0 };
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -47,10 +47,10 @@ async function runFiles(
   const runGroup = async (group: TestFile[], env: Record<string, string>): Promise<void> => {
     for (const batch of batches(group)) {
       if (isLate()) return;
-      const { passed, milliseconds } = await runBatch(batch, env);
+      const result = await runBatch(batch, env);
       for (const file of batch) {
-        results.set(file, { passed, milliseconds: milliseconds / batch.length });
-        if (passed) onPass?.(file.name);
+        results.set(file, { ...result, milliseconds: result.milliseconds / batch.length });
+        if (result.passed) onPass?.(file.name);
       }
       if (batch[0]!.spoils) await destroy();
     }
@@ -78,6 +78,6 @@ async function runBatch(batch: TestFile[], env: Record<string, string>): Promise
   const start = Date.now();
   const { name, level } = batch[0]!;
   console.log(`\n▶ ${batch.length === 1 ? name : level}`);
-  const passed = level === "lint" ? (await lint()).length === 0 : await execute(batch, env);
-  return { passed, milliseconds: Date.now() - start };
+  const outcome = level === "lint" ? { passed: (await lint()).length === 0 } : await execute(batch, env);
+  return { ...outcome, milliseconds: Date.now() - start };
 }

@@ -1,9 +1,22 @@
 import { duration } from "../../lib/progress";
 import type { TestFile } from "./files";
 
-export interface Result {
+export interface Outcome {
   passed: boolean;
+  /** One line for each failed test. */
+  errors?: string[];
+}
+
+export interface Result extends Outcome {
   milliseconds: number;
+}
+
+/** The name and the start of the error of each failed test in a TAP report of node:test. */
+export function errorsIn(tap: string): string[] {
+  const failures = tap.matchAll(/^( *)not ok \d+ - (.*)\n[^]*?^\1 {2}error: (?:\|-)?([^]*?)^\1 {2}\S/gm);
+  return [...failures].map(
+    ([, , name, error]) => `${name}: ${error!.replace(/\s+/g, " ").trim().slice(0, 300)}`,
+  );
 }
 
 /** One line for each level, and more for what failed or did not run. A file without a result did not run. */
@@ -14,12 +27,15 @@ export function summarize(files: TestFile[], results: Map<TestFile, Result>): st
       own.filter((file) => results.get(file)?.passed === passed).map(({ name }) => name);
     const [passed, failed, notRun] = [names(true), names(false), names(undefined)];
     const time = own.reduce((sum, file) => sum + (results.get(file)?.milliseconds ?? 0), 0);
-    // Unit tests have one result for all files, and the reporter has named the failures.
+    const errors = new Set(
+      own.flatMap((file) => results.get(file)?.errors ?? []).map((error) => `  ${error}`),
+    );
+    // Unit tests have one result for all files.
     if (level === "unit" && passed.length === 0)
-      return `unit: ${failed.length > 0 ? "FAILED, see above" : "NOT RUN"}`;
+      return [`unit: ${failed.length > 0 ? "FAILED, see above" : "NOT RUN"}`, ...errors];
     return [
       `${level}: ${passed.length} of ${own.length} passed, ${duration(0, time)}`,
-      ...(failed.length > 0 ? [`${level}: FAILED: ${failed.join(", ")}`] : []),
+      ...(failed.length > 0 ? [`${level}: FAILED: ${failed.join(", ")}`, ...errors] : []),
       ...(notRun.length > 0 ? [`${level}: NOT RUN: ${notRun.join(", ")}`] : []),
     ];
   });

@@ -12,10 +12,10 @@ const folder = mkdtempSync(join(tmpdir(), "genestack-runner-"));
 after(() => rmSync(folder, { recursive: true }));
 
 /** In a process of its own, so that the inner report does not mix with this one. */
-async function passes(source: string): Promise<boolean> {
+async function outcomeOf(source: string) {
   const file = join(folder, "inner.test.cjs");
   writeFileSync(file, `const { test, describe } = require("node:test"); ${source}`);
-  const script = `require("./local/test/execute").execute([${JSON.stringify(describeFile(file, "unit", ""))}], {}).then(console.error)`;
+  const script = `require("./local/test/execute").execute([${JSON.stringify(describeFile(file, "unit", ""))}], {}).then(JSON.stringify).then(console.error)`;
   const args = ["-u", "NODE_TEST_CONTEXT", "node", "--require", "tsx/cjs", "--eval", script];
   return JSON.parse((await attempt("env", args, { cwd: project })).stderr);
 }
@@ -28,18 +28,27 @@ for (const [what, source, expected] of [
   ["a failing test marked as to do", `test("a", { todo: true }, () => { throw new Error(); })`, false],
 ] as const)
   test(`A file with ${what} ${expected ? "passes" : "fails"}`, async () => {
-    assert.equal(await passes(source), expected);
+    assert.equal((await outcomeOf(source)).passed, expected);
   });
+
+test("The outcome has the error of each failed test, on one line", async () => {
+  const { errors } = await outcomeOf(`
+    test("a", (t) => t.test("b", () => { throw new Error("first\\n\\n  second"); }));
+    test("c", () => {});
+    test("d", () => { throw new Error("timed out"); });`);
+  assert.deepEqual(errors, ["b: first second", "a: '1 subtest failed'", "d: 'timed out'"]);
+});
 
 test("The summary names what failed and what did not run", () => {
   const files = ["a", "b", "c"].map((name) => describeFile(name, "e2e", ""));
   const results = new Map([
     [files[0]!, { passed: true, milliseconds: 1000 }],
-    [files[1]!, { passed: false, milliseconds: 2000 }],
+    [files[1]!, { passed: false, milliseconds: 2000, errors: ["login: timed out"] }],
   ]);
   assert.deepEqual(summarize(files, results), [
     "e2e: 1 of 3 passed, 3 s",
     "e2e: FAILED: b",
+    "  login: timed out",
     "e2e: NOT RUN: c",
   ]);
 });
