@@ -317,7 +317,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-7965a2bfb553
+                      name: backup-direct-restore-programs-c81c2986d58d
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -478,7 +478,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-79071f895c18
+                      name: backup-drill-programs-672e9508000e
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -658,7 +658,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-6d1b5484be08
+                      name: backup-before-programs-6e10779a0e9b
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -666,7 +666,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-d88b9d95c0bc
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-bda0a9c30880
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -678,7 +678,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-d88b9d95c0bc
+  name: backup-before-bda0a9c30880
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -828,7 +828,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-6d1b5484be08
+                  name: backup-before-programs-6e10779a0e9b
         - emptyDir: {}
           name: work
 ---
@@ -924,7 +924,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-6d1b5484be08
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-6e10779a0e9b
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -1828,6 +1828,7 @@ data:
     #
     #   count-rows.sh MOMENT OPTION...      MOMENT: 20261222T093000Z; OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
+    source "${0%/*}/restore-common.sh"
     moment=${1//[!0-9]/} server=("${@:2}")
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names; }
@@ -1835,7 +1836,7 @@ data:
     counts=$(sql <<<"SELECT CONCAT('SELECT ''', table_schema, ''' AS name, COUNT(*) AS number
         FROM \`', table_schema, '\`.\`', table_name, '\` WHERE created_at > ''$moment''')
       FROM information_schema.columns JOIN information_schema.tables USING (table_schema, table_name)
-      WHERE column_name = 'created_at' AND table_type = 'BASE TABLE' AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'" |
+      WHERE column_name = 'created_at' AND table_type IN ('BASE TABLE', 'SYSTEM VERSIONED') AND $backed_up" |
       sed 's/\\n/ /g; $!s/$/ UNION ALL/')
     [ -z "$counts" ] ||
       sql <<<"SELECT name, SUM(number) FROM ($counts) AS counts GROUP BY name HAVING SUM(number) > 0 ORDER BY name"
@@ -1846,14 +1847,13 @@ data:
     #
     #   dump-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
+    source "${0%/*}/restore-common.sh"
     folder=$1 server=("${@:2}")
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
-    own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
     # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
     databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
-      WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
+      WHERE $backed_up AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
 
     tables() {
       sql "$databases" && bash "${0%/*}/schema-versions.sh" "${server[@]}" | tee "$folder/schemas.tsv"
@@ -1862,10 +1862,8 @@ data:
     dump() {
       # The backup is named after this file's modification time.
       sql "SELECT table_schema, SUM(data_length + index_length) FROM information_schema.tables
-        WHERE $own GROUP BY table_schema" >"$folder/databases.tsv"
-      # The restores that have finished (see restore-state.sh). Either table may be missing.
-      pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
-      sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" >"$folder/restores" 2>/dev/null || true
+        WHERE $backed_up GROUP BY table_schema" >"$folder/databases.tsv"
+      finished_restores >"$folder/restores"
       [ -s "$folder/databases.tsv" ] || exit 0
       listed=$(sql "$databases")
       readarray -t names <<<"$listed"
@@ -2050,6 +2048,23 @@ data:
                         "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
                     ) from None
             time.sleep(1)
+  restore-common.sh: |
+    # shellcheck shell=bash disable=SC2034
+    # What restores leave in the server, for other scripts to source.
+
+    # Of the databases that restore-databases.sh loads and swaps out. The last two are those of 96358fd.
+    staging_suffix='(@(new|old).{5}|_restored|_replaced)'
+
+    # SQL condition for the databases that are backed up.
+    backed_up="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
+      AND table_schema NOT REGEXP '$staging_suffix$'"
+
+    # Lists the restores that have written their keys (see restore-state.sh), with the caller's `sql`. Either table may be missing.
+    finished_restores() {
+      local pending
+      pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
+      sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" 2>/dev/null || true
+    }
   restore_points.py: |
     """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/backups.md.
 
@@ -2158,22 +2173,21 @@ data:
     #
     #   schema-versions.sh OPTION...      OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
+    source "${0%/*}/restore-common.sh"
     server=("$@")
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
-    own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
 
     # Found by their column, because some services rename the table alembic_version or have several.
     revisions=$(sql "SELECT CONCAT('UNION ALL SELECT ''', table_schema, ''', CRC32(version_num) FROM \`', table_schema, '\`.\`', table_name, '\`')
-      FROM information_schema.columns WHERE $own AND column_name = 'version_num'")
+      FROM information_schema.columns WHERE $backed_up AND column_name = 'version_num'")
     sql "SELECT table_schema, SUM(checksum) FROM (
         SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, column_name, column_type, is_nullable, column_default)) AS checksum
-          FROM information_schema.columns WHERE $own
+          FROM information_schema.columns WHERE $backed_up
         UNION ALL SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, index_name, seq_in_index, column_name, non_unique))
-          FROM information_schema.statistics WHERE $own
+          FROM information_schema.statistics WHERE $backed_up
         UNION ALL SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, constraint_name, column_name))
-          FROM information_schema.key_column_usage WHERE $own
+          FROM information_schema.key_column_usage WHERE $backed_up
         $revisions
       ) AS parts GROUP BY table_schema ORDER BY table_schema"
   wait-for-database.sh: |
@@ -2214,10 +2228,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-6d1b5484be08
+  name: backup-before-programs-6e10779a0e9b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-7965a2bfb553
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-c81c2986d58d
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3150,14 +3164,13 @@ data:
     #
     #   dump-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
+    source "${0%/*}/restore-common.sh"
     folder=$1 server=("${@:2}")
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
-    own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
     # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
     databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
-      WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
+      WHERE $backed_up AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
 
     tables() {
       sql "$databases" && bash "${0%/*}/schema-versions.sh" "${server[@]}" | tee "$folder/schemas.tsv"
@@ -3166,10 +3179,8 @@ data:
     dump() {
       # The backup is named after this file's modification time.
       sql "SELECT table_schema, SUM(data_length + index_length) FROM information_schema.tables
-        WHERE $own GROUP BY table_schema" >"$folder/databases.tsv"
-      # The restores that have finished (see restore-state.sh). Either table may be missing.
-      pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
-      sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" >"$folder/restores" 2>/dev/null || true
+        WHERE $backed_up GROUP BY table_schema" >"$folder/databases.tsv"
+      finished_restores >"$folder/restores"
       [ -s "$folder/databases.tsv" ] || exit 0
       listed=$(sql "$databases")
       readarray -t names <<<"$listed"
@@ -3360,6 +3371,7 @@ data:
     #
     #   replay-log.sh FOLDER --socket=PATH
     set -euo pipefail
+    source "${0%/*}/restore-common.sh"
     folder=$1 socket=$2
     # The log may change root's password.
     mariadb "$socket" --user=root -e "CREATE USER replay@localhost; GRANT ALL ON *.* TO replay@localhost WITH GRANT OPTION"
@@ -3379,9 +3391,26 @@ data:
     }
     mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
     # Statements fail on what a dump excludes: accounts, the record of restores, and staging databases that a restore drops.
-    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*(@(new|old).{5}|_restored|_replaced)')"
+    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*$staging_suffix')"
     if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp "$excluded"; then exit 1; fi
     bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"
+  restore-common.sh: |
+    # shellcheck shell=bash disable=SC2034
+    # What restores leave in the server, for other scripts to source.
+
+    # Of the databases that restore-databases.sh loads and swaps out. The last two are those of 96358fd.
+    staging_suffix='(@(new|old).{5}|_restored|_replaced)'
+
+    # SQL condition for the databases that are backed up.
+    backed_up="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
+      AND table_schema NOT REGEXP '$staging_suffix$'"
+
+    # Lists the restores that have written their keys (see restore-state.sh), with the caller's `sql`. Either table may be missing.
+    finished_restores() {
+      local pending
+      pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
+      sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" 2>/dev/null || true
+    }
   restore-databases.sh: |
     #!/bin/bash
     # Puts the databases of a restore point in the place of today's.
@@ -3393,6 +3422,7 @@ data:
     # They are loaded beside today's, under names of their own, and take the place of these in one statement, which a server
     # completes or takes back: whatever fails before leaves the cloud as it was.
     set -euo pipefail
+    source "${0%/*}/restore-common.sh"
     server=("$1" --user=root) folder=$2 restore=$3
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     # On standard input, because the statement that swaps the tables can exceed Linux's 128 KiB for one argument.
@@ -3405,8 +3435,8 @@ data:
     printf -v attempt %05x $((SRANDOM >> 12))
     restored=@new$attempt replaced=@old$attempt
 
-    # What an interrupted restore has left, also under the suffixes of 96358fd. A restore that is still loading fails.
-    drop '(@(new|old).{5}|_restored|_replaced)'
+    # What an interrupted restore has left. A restore that is still loading fails.
+    drop "$staging_suffix"
 
     sql "CREATE DATABASE IF NOT EXISTS genestack;
       CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
@@ -3615,22 +3645,21 @@ data:
     #
     #   schema-versions.sh OPTION...      OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
+    source "${0%/*}/restore-common.sh"
     server=("$@")
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
-    own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
 
     # Found by their column, because some services rename the table alembic_version or have several.
     revisions=$(sql "SELECT CONCAT('UNION ALL SELECT ''', table_schema, ''', CRC32(version_num) FROM \`', table_schema, '\`.\`', table_name, '\`')
-      FROM information_schema.columns WHERE $own AND column_name = 'version_num'")
+      FROM information_schema.columns WHERE $backed_up AND column_name = 'version_num'")
     sql "SELECT table_schema, SUM(checksum) FROM (
         SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, column_name, column_type, is_nullable, column_default)) AS checksum
-          FROM information_schema.columns WHERE $own
+          FROM information_schema.columns WHERE $backed_up
         UNION ALL SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, index_name, seq_in_index, column_name, non_unique))
-          FROM information_schema.statistics WHERE $own
+          FROM information_schema.statistics WHERE $backed_up
         UNION ALL SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, constraint_name, column_name))
-          FROM information_schema.key_column_usage WHERE $own
+          FROM information_schema.key_column_usage WHERE $backed_up
         $revisions
       ) AS parts GROUP BY table_schema ORDER BY table_schema"
   scratch-server.sh: |
@@ -3694,10 +3723,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-7965a2bfb553
+  name: backup-direct-restore-programs-c81c2986d58d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-79071f895c18
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-672e9508000e
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4630,14 +4659,13 @@ data:
     #
     #   dump-databases.sh FOLDER OPTION...      OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
+    source "${0%/*}/restore-common.sh"
     folder=$1 server=("${@:2}")
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
-    own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
     # Including empty ones, whose tables the binary log may create later. A directory such as lost+found is listed as #mysql50#NAME.
     databases="SELECT table_schema FROM (SELECT schema_name AS table_schema FROM information_schema.schemata) AS schemata
-      WHERE $own AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
+      WHERE $backed_up AND table_schema NOT LIKE '#mysql50#%' ORDER BY 1"
 
     tables() {
       sql "$databases" && bash "${0%/*}/schema-versions.sh" "${server[@]}" | tee "$folder/schemas.tsv"
@@ -4646,10 +4674,8 @@ data:
     dump() {
       # The backup is named after this file's modification time.
       sql "SELECT table_schema, SUM(data_length + index_length) FROM information_schema.tables
-        WHERE $own GROUP BY table_schema" >"$folder/databases.tsv"
-      # The restores that have finished (see restore-state.sh). Either table may be missing.
-      pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
-      sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" >"$folder/restores" 2>/dev/null || true
+        WHERE $backed_up GROUP BY table_schema" >"$folder/databases.tsv"
+      finished_restores >"$folder/restores"
       [ -s "$folder/databases.tsv" ] || exit 0
       listed=$(sql "$databases")
       readarray -t names <<<"$listed"
@@ -4840,6 +4866,7 @@ data:
     #
     #   replay-log.sh FOLDER --socket=PATH
     set -euo pipefail
+    source "${0%/*}/restore-common.sh"
     folder=$1 socket=$2
     # The log may change root's password.
     mariadb "$socket" --user=root -e "CREATE USER replay@localhost; GRANT ALL ON *.* TO replay@localhost WITH GRANT OPTION"
@@ -4859,9 +4886,26 @@ data:
     }
     mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
     # Statements fail on what a dump excludes: accounts, the record of restores, and staging databases that a restore drops.
-    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*(@(new|old).{5}|_restored|_replaced)')"
+    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*$staging_suffix')"
     if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp "$excluded"; then exit 1; fi
     bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"
+  restore-common.sh: |
+    # shellcheck shell=bash disable=SC2034
+    # What restores leave in the server, for other scripts to source.
+
+    # Of the databases that restore-databases.sh loads and swaps out. The last two are those of 96358fd.
+    staging_suffix='(@(new|old).{5}|_restored|_replaced)'
+
+    # SQL condition for the databases that are backed up.
+    backed_up="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
+      AND table_schema NOT REGEXP '$staging_suffix$'"
+
+    # Lists the restores that have written their keys (see restore-state.sh), with the caller's `sql`. Either table may be missing.
+    finished_restores() {
+      local pending
+      pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
+      sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" 2>/dev/null || true
+    }
   restore-databases.sh: |
     #!/bin/bash
     # Puts the databases of a restore point in the place of today's.
@@ -4873,6 +4917,7 @@ data:
     # They are loaded beside today's, under names of their own, and take the place of these in one statement, which a server
     # completes or takes back: whatever fails before leaves the cloud as it was.
     set -euo pipefail
+    source "${0%/*}/restore-common.sh"
     server=("$1" --user=root) folder=$2 restore=$3
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     # On standard input, because the statement that swaps the tables can exceed Linux's 128 KiB for one argument.
@@ -4885,8 +4930,8 @@ data:
     printf -v attempt %05x $((SRANDOM >> 12))
     restored=@new$attempt replaced=@old$attempt
 
-    # What an interrupted restore has left, also under the suffixes of 96358fd. A restore that is still loading fails.
-    drop '(@(new|old).{5}|_restored|_replaced)'
+    # What an interrupted restore has left. A restore that is still loading fails.
+    drop "$staging_suffix"
 
     sql "CREATE DATABASE IF NOT EXISTS genestack;
       CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
@@ -5059,22 +5104,21 @@ data:
     #
     #   schema-versions.sh OPTION...      OPTION: of MariaDB's clients, to reach the server
     set -euo pipefail
+    source "${0%/*}/restore-common.sh"
     server=("$@")
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
-    own="table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'genestack')
-      AND table_schema NOT REGEXP '(@(new|old).{5}|_restored|_replaced)$'"
 
     # Found by their column, because some services rename the table alembic_version or have several.
     revisions=$(sql "SELECT CONCAT('UNION ALL SELECT ''', table_schema, ''', CRC32(version_num) FROM \`', table_schema, '\`.\`', table_name, '\`')
-      FROM information_schema.columns WHERE $own AND column_name = 'version_num'")
+      FROM information_schema.columns WHERE $backed_up AND column_name = 'version_num'")
     sql "SELECT table_schema, SUM(checksum) FROM (
         SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, column_name, column_type, is_nullable, column_default)) AS checksum
-          FROM information_schema.columns WHERE $own
+          FROM information_schema.columns WHERE $backed_up
         UNION ALL SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, index_name, seq_in_index, column_name, non_unique))
-          FROM information_schema.statistics WHERE $own
+          FROM information_schema.statistics WHERE $backed_up
         UNION ALL SELECT table_schema, CRC32(CONCAT_WS(' ', table_name, constraint_name, column_name))
-          FROM information_schema.key_column_usage WHERE $own
+          FROM information_schema.key_column_usage WHERE $backed_up
         $revisions
       ) AS parts GROUP BY table_schema ORDER BY table_schema"
   scratch-server.sh: |
@@ -5169,7 +5213,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-79071f895c18
+  name: backup-drill-programs-672e9508000e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4
