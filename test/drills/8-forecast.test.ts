@@ -1,3 +1,4 @@
+// @spoils
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -19,10 +20,7 @@ const folder = mkdtempSync(join(tmpdir(), "genestack-forecast-"));
 const settings: Overlay = {};
 
 before(async () => pushImages(await buildImages(["genestack.local/openstack:2025.1"])));
-after(async () => {
-  rmSync(folder, { recursive: true });
-  await up();
-});
+after(() => rmSync(folder, { recursive: true }));
 
 async function forecast(): Promise<Consequences["restarts"]> {
   writeFileSync(join(folder, "Pulumi.aio.yaml"), JSON.stringify({ config: settings }));
