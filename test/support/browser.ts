@@ -38,7 +38,9 @@ export async function openBrowser(): Promise<Browser> {
  * addresses change, as they do whenever a pod comes or goes; then it is done again, from the start.
  */
 export async function inNewPage(browser: Browser, action: (page: Page) => Promise<unknown>): Promise<void> {
-  for (let attempt = 1; attempt <= 5; attempt++) {
+  // Not a number of attempts: CronJobs and autoscalers start pods in bursts, and each pod can cost two.
+  const deadline = Date.now() + 5 * patience;
+  while (Date.now() < deadline) {
     const context = await browser.createBrowserContext();
     const page = await context.newPage();
     page.setDefaultTimeout(patience);
