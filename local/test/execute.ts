@@ -13,10 +13,9 @@ export async function execute(files: TestFile[], env: Record<string, string>): P
   const folder = mkdtempSync(join(tmpdir(), "genestack-test-"));
   const report = join(folder, "report.tap");
   try {
-    const passed = await spawnTests(files, env, report);
-    const tap = existsSync(report) ? readFileSync(report, "utf8") : "";
-    if (!passed) return { passed, errors: errorsIn(tap) };
-    const skips = unlistedSkips(tap);
+    if (!(await spawnTests(files, env, report)))
+      return { passed: false, errors: existsSync(report) ? errorsIn(readFileSync(report, "utf8")) : [] };
+    const skips = unlistedSkips(readFileSync(report, "utf8"));
     for (const skip of skips) console.log(`✖ not listed in local/test/skips.ts: ${skip}`);
     return { passed: skips.length === 0 };
   } finally {
