@@ -6,9 +6,9 @@ import { settingsOf } from "../../cli/images/stack";
 import { run } from "../../lib/run";
 import { versions } from "../../releases/versions";
 import type { ServiceName } from "../../settings/schema";
-import { inNewPage, openBrowser, screenshot, waitForRow } from "../support/browser";
-import { endpoints, eventually, openstack, secret } from "../support/cloud";
-import { logIntoHorizon, logIntoSkyline } from "../support/dashboards";
+import { screenshot, waitForRow } from "../support/browser";
+import { endpoints, eventually, openstack } from "../support/cloud";
+import { asAdministrator } from "../support/dashboards";
 import { headersOf } from "../support/services";
 
 /* All 21 services in one cloud, each asked something for which it needs Keystone and its own data. */
@@ -179,16 +179,9 @@ const panels = {
   },
 };
 
-for (const [dashboard, logIn] of [
-  ["horizon", logIntoHorizon],
-  ["skyline", logIntoSkyline],
-] as const)
-  test(`${dashboard} has panels of further services`, async (context) => {
-    const browser = await openBrowser();
-    context.after(() => browser.close());
-    const { password } = await secret("keystone-admin");
-    await inNewPage(browser, async (page) => {
-      await logIn(page, urls[dashboard]!, { user: "admin", password: password! });
+for (const dashboard of ["horizon", "skyline"] as const)
+  test(`${dashboard} has panels of further services`, async () => {
+    await asAdministrator(dashboard, async (page) => {
       for (const [path, text] of Object.entries(panels[dashboard])) {
         await page.goto(`${urls[dashboard]}${path}`);
         await page
@@ -198,12 +191,8 @@ for (const [dashboard, logIn] of [
     });
   });
 
-test("Skyline opens an admin page when Keystone is slow to list the user's roles", async (context) => {
-  const browser = await openBrowser();
-  context.after(() => browser.close());
-  const { password } = await secret("keystone-admin");
-  await inNewPage(browser, async (page) => {
-    await logIntoSkyline(page, urls.skyline!, { user: "admin", password: password! });
+test("Skyline opens an admin page when Keystone is slow to list the user's roles", async () => {
+  await asAdministrator("skyline", async (page) => {
     await page.setRequestInterception(true);
     const listsRoles = (url: string) => url.includes("/v3/system/users/");
     page.on("request", async (request) => {

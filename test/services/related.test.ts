@@ -4,9 +4,8 @@ import { once } from "node:events";
 import { before, test } from "node:test";
 import { connect } from "node:tls";
 import { python } from "../../components/service/program";
-import { inNewPage, openBrowser } from "../support/browser";
-import { endpoints, eventually, kubectl, namespace, secret } from "../support/cloud";
-import { logIntoHorizon } from "../support/dashboards";
+import { endpoints, eventually, kubectl, namespace } from "../support/cloud";
+import { asAdministrator } from "../support/dashboards";
 import { headersOf } from "../support/services";
 
 /* Each service knows what the stack knows about the others. `aio` has volume backups, a private CA and no amphorae. */
@@ -39,12 +38,8 @@ async function verify(url: string, ca: string): Promise<void> {
   await once(socket, "secureConnect").finally(() => socket.destroy());
 }
 
-test("Horizon has the backup panel, and offers the network types that Neutron has", async (context) => {
-  const browser = await openBrowser();
-  context.after(() => browser.close());
-  const { password } = await secret("keystone-admin");
-  await inNewPage(browser, async (page) => {
-    await logIntoHorizon(page, urls.horizon!, { user: "admin", password: password! });
+test("Horizon has the backup panel, and offers the network types that Neutron has", async () => {
+  await asAdministrator("horizon", async (page) => {
     const response = await page.goto(`${urls.horizon}/project/backups/`);
     assert.equal(response!.status(), 200);
     assert.match(await page.title(), /Volume Backups/);

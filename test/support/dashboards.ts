@@ -1,5 +1,6 @@
 import type { Page } from "puppeteer-core";
-import { waitForRow } from "./browser";
+import { inNewPage, openBrowser, waitForRow } from "./browser";
+import { endpoints, secret } from "./cloud";
 import type { Member } from "./member";
 
 /*
@@ -29,6 +30,24 @@ export async function logIntoSkyline(page: Page, url: string, { user, password }
   await page.type("#normal_login_password", password);
   await page.click(".login-form-button");
   await page.waitForSelector(".login-form-button", { hidden: true });
+}
+
+/** Opens a dashboard in a new browser, and logs in as the administrator. */
+export async function asAdministrator(
+  dashboard: "horizon" | "skyline",
+  action: (page: Page) => Promise<void>,
+): Promise<void> {
+  const logIn = { horizon: logIntoHorizon, skyline: logIntoSkyline }[dashboard];
+  const [urls, { password }] = await Promise.all([endpoints(), secret("keystone-admin")]);
+  const browser = await openBrowser();
+  try {
+    await inNewPage(browser, async (page) => {
+      await logIn(page, urls[dashboard]!, { user: "admin", password: password! });
+      await action(page);
+    });
+  } finally {
+    await browser.close();
+  }
 }
 
 /** Logs in, and waits for a server in the list. */
