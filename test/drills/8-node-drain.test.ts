@@ -21,6 +21,7 @@ import {
   untilActive,
   untilStatus,
 } from "../support/instances";
+import { lowIdleLoad } from "../support/low-idle-load";
 
 let api: Api;
 /** The node with the router's gateway. */
@@ -37,8 +38,13 @@ const agents = async (): Promise<any[]> => (await api("network", `GET /v2.0/agen
 const isGateway = async () => (await agents()).some(({ agent_type }) => /Gateway/.test(agent_type));
 const bootIds = () =>
   Promise.all(running.map((instance) => ssh(instance, "cat /proc/sys/kernel/random/boot_id")));
-const bootOnNode = async (name: string) =>
-  boot(api, { name, host: node, imageRef: (await imageNamed(api, "guest")).id });
+
+/** Waits for the guest, because emulated ones that boot together starve each other. */
+async function bootOnNode(name: string): Promise<Instance> {
+  const instance = await boot(api, { name, host: node, imageRef: (await imageNamed(api, "guest")).id });
+  await ssh(instance, "true");
+  return instance;
+}
 
 async function succeed(verb: string): Promise<void> {
   const { code, stdout, stderr } = await genestack(verb, node, "--yes", "--json");
@@ -67,7 +73,10 @@ async function connectTunnels(): Promise<void> {
 }
 
 before(async () => {
-  api = await startBaseWithCeph();
+  api = await startBaseWithCeph({
+    ...lowIdleLoad,
+    "genestack:services": ["keystone", "glance", "placement", "neutron", "nova"],
+  });
   await connectTunnels();
   const { networks } = await api("network", "GET /v2.0/networks?name=external");
   const created = await api("network", "POST /v2.0/routers", {
@@ -80,7 +89,6 @@ before(async () => {
   });
   stopped = await bootOnNode('stopped "one"');
   running = [await bootOnNode("first"), await bootOnNode("second")];
-  await bootIds();
 });
 
 test("An instance that cannot move is listed, and nothing is changed", async () => {

@@ -1,0 +1,32 @@
+const period = (probe: string, value: number) => ({
+  op: "replace",
+  path: `/spec/template/spec/containers/0/${probe}/periodSeconds`,
+  value,
+});
+
+const slowProbes = {
+  target: { kind: "StatefulSet|DaemonSet" },
+  patch: [period("readinessProbe", 120), period("livenessProbe", 600)],
+};
+
+/**
+ * Settings that leave CPU for several emulated instances. An idle `base` nearly fills two slow cores, largely with exec
+ * probes and polling. They delay the detection of a hung pod, so they do not suit tests of failover times.
+ */
+export const lowIdleLoad = {
+  "genestack:database": {
+    patches: [{ target: { kind: "MariaDB" }, patch: { spec: { readinessProbe: { periodSeconds: 10 } } } }],
+  },
+  "genestack:glance": { replicas: { min: 1, max: 1 } },
+  "genestack:neutron": { patches: [slowProbes], ovn: { patches: [slowProbes] } },
+  "genestack:nova": {
+    patches: [slowProbes],
+    config: {
+      "nova.conf": {
+        DEFAULT: { update_resources_interval: 600 },
+        conductor: { workers: 1 },
+        scheduler: { workers: 1 },
+      },
+    },
+  },
+};
