@@ -16,18 +16,23 @@ export async function apiAs(
   const user = { name: auth.username, password: auth.password, domain: { name: auth.user_domain_name } };
   const scope = { project: { name: auth.project_name, domain: { name: auth.project_domain_name } } };
   const ca = existsSync(authorityFile) ? readFileSync(authorityFile) : undefined;
-  const login = await send(`${auth.auth_url}/auth/tokens`, {
-    ca,
-    body: { auth: { identity: { methods: ["password"], password: { user } }, scope } },
-  });
-  if (login.status !== 201) throw new Error(`${auth.username} cannot log in: ${login.text}`);
-  const { catalog } = JSON.parse(login.text).token;
+  const logIn = async () => {
+    const login = await send(`${auth.auth_url}/auth/tokens`, {
+      ca,
+      body: { auth: { identity: { methods: ["password"], password: { user } }, scope } },
+    });
+    if (login.status !== 201) throw new Error(`${auth.username} cannot log in: ${login.text}`);
+    return { ...JSON.parse(login.text).token, id: login.headers["x-subject-token"] };
+  };
+  let token = await logIn();
   return async (type, call, body) => {
+    // A drill can outlast a token.
+    if (Date.parse(token.expires_at) < Date.now() + 300_000) token = await logIn();
     const [method, path] = call.split(" ");
-    const { endpoints } = catalog.find((service: any) => service.type === type);
+    const { endpoints } = token.catalog.find((service: any) => service.type === type);
     const { url } = endpoints.find((endpoint: any) => endpoint.interface === "public");
     const headers = {
-      [tokenHeader]: String(login.headers["x-subject-token"]),
+      [tokenHeader]: token.id,
       "x-openstack-nova-api-version": "2.79",
       ...(typeof body === "string" ? { "content-type": "application/octet-stream" } : {}),
       ...(Array.isArray(body) && { "content-type": "application/openstack-images-v2.1-json-patch" }),
