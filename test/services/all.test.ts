@@ -181,7 +181,7 @@ const panels = {
 
 for (const dashboard of ["horizon", "skyline"] as const)
   test(`${dashboard} has panels of further services`, async () => {
-    await asAdministrator(dashboard, async (page) => {
+    await asAdministrator(dashboard, urls, async (page) => {
       for (const [path, text] of Object.entries(panels[dashboard])) {
         await page.goto(`${urls[dashboard]}${path}`);
         await page
@@ -192,7 +192,7 @@ for (const dashboard of ["horizon", "skyline"] as const)
   });
 
 test("Skyline opens an admin page when Keystone is slow to list the user's roles", async () => {
-  await asAdministrator("skyline", async (page) => {
+  await asAdministrator("skyline", urls, async (page) => {
     await page.setRequestInterception(true);
     const listsRoles = (url: string) => url.includes("/v3/system/users/");
     page.on("request", async (request) => {

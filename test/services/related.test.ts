@@ -39,7 +39,7 @@ async function verify(url: string, ca: string): Promise<void> {
 }
 
 test("Horizon has the backup panel, and offers the network types that Neutron has", async () => {
-  await asAdministrator("horizon", async (page) => {
+  await asAdministrator("horizon", urls, async (page) => {
     const response = await page.goto(`${urls.horizon}/project/backups/`);
     assert.equal(response!.status(), 200);
     assert.match(await page.title(), /Volume Backups/);

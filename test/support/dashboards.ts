@@ -1,6 +1,6 @@
 import type { Page } from "puppeteer-core";
 import { inNewPage, openBrowser, waitForRow } from "./browser";
-import { endpoints, secret } from "./cloud";
+import { secret } from "./cloud";
 import type { Member } from "./member";
 
 /*
@@ -35,10 +35,11 @@ export async function logIntoSkyline(page: Page, url: string, { user, password }
 /** Opens a dashboard in a new browser, and logs in as the administrator. */
 export async function asAdministrator(
   dashboard: "horizon" | "skyline",
+  urls: Record<string, string>,
   action: (page: Page) => Promise<void>,
 ): Promise<void> {
   const logIn = { horizon: logIntoHorizon, skyline: logIntoSkyline }[dashboard];
-  const [urls, { password }] = await Promise.all([endpoints(), secret("keystone-admin")]);
+  const { password } = await secret("keystone-admin");
   const browser = await openBrowser();
   try {
     await inNewPage(browser, async (page) => {

@@ -11,7 +11,7 @@ const slowProbes = {
 
 /**
  * Settings that leave CPU for several emulated instances. An idle `base` nearly fills two slow cores, largely with exec
- * probes and polling. They delay the detection of a hung pod, so they do not suit tests of failover times.
+ * probes and polling. Slower probes detect a hung pod later, so do not use these settings to test failover times.
  */
 export const lowIdleLoad = {
   "genestack:database": {
