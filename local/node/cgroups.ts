@@ -16,6 +16,9 @@ const hierarchies = (): string[] => (unified() ? [root] : foldersIn(root));
 /** What the kubelets of this machine's clusters make: in the root, or in the group of an isolated node. */
 const ofClusters = /^(kubepods|genestack-\d+)$/;
 
+/** The usual weight would give all pods of a node together as much CPU as its kubelet. */
+const podsWeight = 4;
+
 /** Makes the group in which the kubelet of an isolated node makes those of its pods. */
 export function makeCgroups({ name }: Node): void {
   if (unified())
@@ -27,21 +30,34 @@ export function makeCgroups({ name }: Node): void {
     // In version 1 a new group has no processors and no memory, and so takes no process.
     for (const file of unified() ? [] : ["cpuset.cpus", "cpuset.mems"])
       if (existsSync(join(folder, file))) write(join(folder, file), textOf(join(hierarchy, file)));
-    // The usual weight would give all pods of a node together as much CPU as its kubelet.
-    setCpuWeight(folder, 4);
+    setCpuWeight(folder, podsWeight);
   }
 }
 
-const controlPlane = (): string => join(root, unified() ? "" : "cpu", "genestack-control-plane");
+const cpuCgroup = (name: string): string => join(root, unified() ? "" : "cpu", name);
+const controlPlane = "genestack-control-plane";
+const runtimes = "genestack-runtimes";
 
 /**
  * Gives the control plane precedence over the nodes, as machines of its own would. Otherwise starting pods delay the API
  * server by seconds, and operators lose their leases. Call it after `makeCgroups`, which enables the CPU controller.
  */
 export function prioritizeControlPlane(pids: number[]): void {
-  const folder = controlPlane();
+  prioritize(controlPlane, 32, pids);
+}
+
+/**
+ * Gives the container runtimes as much CPU as the pods of all nodes. At the default weight, which containerd shares with its
+ * shims and every exec probe, an image pull on a busy machine can outlast the timeout of a rollout.
+ */
+export function prioritizeRuntime(pid: number, nodeCount: number): void {
+  prioritize(runtimes, podsWeight * nodeCount, [pid]);
+}
+
+function prioritize(cgroup: string, weight: number, pids: number[]): void {
+  const folder = cpuCgroup(cgroup);
   mkdirSync(folder, { recursive: true });
-  setCpuWeight(folder, 32);
+  setCpuWeight(folder, weight);
   for (const pid of pids) write(join(folder, "cgroup.procs"), String(pid));
 }
 
@@ -74,7 +90,7 @@ export async function removeCgroups(): Promise<void> {
     for (const folder of podCgroups()) remove(folder);
     if (podCgroups().length > 0) await sleep(0.2);
   }
-  remove(controlPlane());
+  for (const name of [controlPlane, runtimes]) remove(cpuCgroup(name));
 }
 
 /** Folders in a folder, which may be gone. */

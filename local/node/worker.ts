@@ -6,6 +6,7 @@ import { bin } from "../../lib/paths";
 import { attempt } from "../../lib/run";
 import { textOf } from "../../lib/text";
 import { kubeconfig } from "../kubeconfig";
+import { prioritizeRuntime } from "./cgroups";
 import { clusterOptions } from "./cluster-options";
 import { cniConfig, containerdConfig, kubeletConfig, proxyConfig, put } from "./configuration";
 import { answersKubelets } from "./cri";
@@ -35,6 +36,7 @@ export async function startWorker(node: Node, nodes: Node[]): Promise<void> {
     await stopProcess(processName(node, "containerd"));
   start("containerd", "containerd", ["--config", file("containerd.toml", config)]);
   await ready(processName(node, "containerd"), 120, () => answersKubelets(node.socket));
+  if (node.isolated) prioritizeRuntime(pidOf(processName(node, "containerd"))!, nodes.length);
   const before = pidOf(processName(node, "kubelet")) === undefined ? Date.now() : 0;
   const others = (totalmem() * (nodes.length - 1)) / nodes.length;
   start("kubelet", join(bin, "kubelet"), [
