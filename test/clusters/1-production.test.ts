@@ -13,10 +13,12 @@ import { prepareFirstServer } from "../../local/first-server";
 import { kubeconfig } from "../../local/kubeconfig";
 import { onNode } from "../../local/node/namespaces";
 import { network, nodesOf } from "../../local/node/node";
+import { merge } from "../../settings/overlay";
 import { cloudSettings } from "../../settings/read";
 import { type AcmeServer, startAcmeServer } from "../support/acme";
 import { installedPulumi, startBareCluster } from "../support/bare-cluster";
 import { eventually, kubectl, kubectlJson, make } from "../support/cloud";
+import { lowIdleLoad } from "../support/low-idle-load";
 
 /*
  * The README's "On your own cluster", word for word, in a fresh clone. The cluster is as strict as production ones: three
@@ -33,10 +35,10 @@ const folder = mkdtempSync(join(tmpdir(), "genestack-production-"));
 const checkout = join(folder, "genestack");
 const overlay = join(folder, "Pulumi.base.yaml");
 
-/** What this machine needs over the README's settings: its registry and object store, fewer services, no kernel datapath. */
+/** What this machine needs over the README's settings: its registry and object store, less load, no kernel datapath. */
 const { config: machine } = parse(readFileSync(overlayFile, "utf8"));
 delete machine["genestack:domain"];
-const config = {
+const config = merge(lowIdleLoad, {
   ...machine,
   "genestack:services": ["keystone", "glance", "placement", "neutron", "nova"],
   "genestack:clusterDomain": clusterDomain,
@@ -52,7 +54,7 @@ const config = {
     providerNetworks: { physnet1: { bridge: "br-ex", address: "172.24.4.1/24" } },
   },
   "genestack:nova": { compute: { driver: "libvirt", virtType: "qemu" }, migrationNetwork: "198.51.100.0/24" },
-};
+}) as Record<string, unknown>;
 const settings = cloudSettings({
   ...Object.fromEntries(Object.entries(config).map(([key, value]) => [key.replace("genestack:", ""), value])),
   footprint: "base",

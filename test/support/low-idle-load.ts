@@ -18,6 +18,14 @@ export const lowIdleLoad = {
     patches: [{ target: { kind: "MariaDB" }, patch: { spec: { readinessProbe: { periodSeconds: 10 } } } }],
   },
   "genestack:glance": { replicas: { min: 1, max: 1 } },
+  "genestack:monitoring": {
+    patches: [
+      {
+        target: { kind: "Prometheus" },
+        patch: { spec: { scrapeInterval: "60s", evaluationInterval: "60s" } },
+      },
+    ],
+  },
   "genestack:neutron": { patches: [slowProbes], ovn: { patches: [slowProbes] } },
   "genestack:nova": {
     patches: [slowProbes],
