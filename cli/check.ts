@@ -1,4 +1,6 @@
-import { findingsOn, readCluster, textOf } from "../components/preflight";
+import { readCluster } from "../components/preflight/cluster";
+import { textOf } from "../components/preflight/finding";
+import { findingsOn } from "../components/preflight/requirements";
 import { footprintOf } from "../settings/footprints";
 import { cephFindings } from "./check-ceph";
 import type { JsonOption, StackOption } from "./command";

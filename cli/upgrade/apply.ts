@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { textOf as findingsText } from "../../components/preflight";
+import { textOf as findingsText } from "../../components/preflight/finding";
 import { imageFindings } from "../../components/preflight/images";
 import { releaseWarnings } from "../../components/preflight/releases";
 import { UserError } from "../../lib/error";

@@ -1,11 +1,11 @@
 export { HelmChart, type HelmChartArgs } from "./chart";
 export type { Json, JsonObject, Values } from "./json";
 export type { JsonPatchOperation } from "./json-patch";
-export { type KubeObject, STABLE_NAME, WORKLOADS } from "./object";
+export { DEFAULT_KUBE_VERSION, type KubeObject, STABLE_NAME, WORKLOADS } from "./object";
 export { DEPENDS_ON } from "./order";
 export type { Patch } from "./patch";
 export { KubernetesResource, type ObjectArgs, registerObject, setFields } from "./register";
-export { allRendered, DEFAULT_KUBE_VERSION, prepareObjects, renderChart, type RenderArgs } from "./render";
+export { allRendered, prepareObjects, renderChart, type RenderArgs } from "./render";
 export type { RemoteChart } from "./remote-chart";
 export { awaitRollouts } from "./rollout";
 export type { Target } from "./target";

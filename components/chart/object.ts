@@ -143,3 +143,6 @@ export function podSpec(object: KubeObject): JsonObject | undefined {
   if (object.kind === "Pod" && isBuiltIn(object)) return object.spec;
   return podTemplate(object)?.spec as JsonObject | undefined;
 }
+
+/** Charts see this version wherever they are rendered; the live cluster's would make previews differ. */
+export const DEFAULT_KUBE_VERSION = "v1.33.0";

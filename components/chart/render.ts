@@ -5,7 +5,7 @@ import { messageOf, UserError } from "../../lib/error";
 import { objectsOf } from "./documents";
 import { withoutForeignHooks } from "./hooks";
 import type { Values } from "./json";
-import type { KubeObject } from "./object";
+import { DEFAULT_KUBE_VERSION, type KubeObject } from "./object";
 import { applyPatches, type Patch } from "./patch";
 import { chartArchive, type RemoteChart } from "./remote-chart";
 import { renameChanged } from "./rename";
@@ -36,9 +36,6 @@ export interface RenderArgs {
   /** API versions that the chart sees besides the built-in ones, such as `monitoring.coreos.com/v1`. Default: none. */
   apiVersions?: string[];
 }
-
-/** Charts see this version wherever they are rendered; the live cluster's would make previews differ. */
-export const DEFAULT_KUBE_VERSION = "v1.33.0";
 
 const renderings: Promise<unknown>[] = [];
 

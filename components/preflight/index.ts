@@ -2,80 +2,23 @@ import * as pulumi from "@pulumi/pulumi";
 import { UserError } from "../../lib/error";
 import { kubectlWith, NoCluster } from "../../lib/kubectl";
 import type { Spec } from "../../settings/footprints";
-import { DEFAULT_KUBE_VERSION } from "../chart";
-import { checkBackups } from "./backups";
 import { type Cluster, readCluster } from "./cluster";
-import { checkDomain } from "./domain";
-import type { Finding } from "./finding";
-import { checkWays } from "./gateway";
+import { type Finding, textOf } from "./finding";
 import { imageFindings } from "./images";
 import { lostNodeWarnings } from "./lost-nodes";
-import { checkMonitoring } from "./monitoring";
-import { checkNetworkPlugin } from "./network-plugin";
-import { checkNodes } from "./nodes";
 import { unwatchedWarnings } from "./operators";
 import { releaseWarnings } from "./releases";
+import { findingsOn } from "./requirements";
 import { awaitRunningJobs } from "./running-jobs";
-import { checkStorage } from "./storage";
-import { checkTables, checkUpgradePaths } from "./tables";
 
-export { type Cluster, readCluster } from "./cluster";
+export type { Cluster } from "./cluster";
 export { fixedVolumes } from "./storage";
 export { rerunSupersededJobs } from "./superseded-jobs";
 export type { Finding } from "./finding";
 
-/** All that the cluster lacks for a cloud with these settings. */
-export async function findingsOn(cluster: Cluster, chosen: Spec): Promise<Finding[]> {
-  const { settings } = chosen;
-  return [
-    ...checkVersion(cluster.version),
-    ...(cluster.mayManage ? [] : [unprivileged]),
-    ...checkStorage(cluster, chosen),
-    ...checkBackups(cluster, settings),
-    ...(cluster.ceph ?? []),
-    ...checkTables(cluster.migrations, settings),
-    ...checkUpgradePaths(cluster.migrations, settings),
-    ...checkNodes(cluster, chosen),
-    ...checkDomain(cluster, settings),
-    ...checkNetworkPlugin(cluster, chosen),
-    ...checkWays(cluster, settings),
-    ...checkMonitoring(cluster, settings),
-    ...(cluster.apis.includes("metrics.k8s.io") ? [] : [unmeasured]),
-    ...(await imageFindings(settings, cluster.images)),
-  ];
-}
-
-function checkVersion({ major, minor }: Cluster["version"]): Finding[] {
-  const [, oldestMajor, oldestMinor] = /^v(\d+)\.(\d+)/.exec(DEFAULT_KUBE_VERSION)!.map(Number);
-  if (major > oldestMajor! || (major === oldestMajor && minor >= oldestMinor!)) return [];
-  return [
-    {
-      what: `the cluster runs Kubernetes ${major}.${minor}, but the oldest supported version is ${oldestMajor}.${oldestMinor}`,
-      remedy: "upgrade it, one minor version at a time",
-      blocks: "a first update",
-    },
-  ];
-}
-
-const unprivileged: Finding = {
-  what: "you are not a cluster administrator, and cannot create CRDs and roles",
-  remedy: "use a kubeconfig with the role cluster-admin",
-  blocks: "a first update",
-};
-
-const unmeasured: Finding = {
-  what: "the cluster has no metrics API, which autoscaling needs",
-  remedy: "install metrics-server: https://github.com/kubernetes-sigs/metrics-server",
-  blocks: "nothing",
-};
-
 const plainTextWarning =
   "passwords and tokens cross the cluster's network unencrypted\n" +
   "  fix: set genestack:internalTls, unless the network plugin encrypts; see docs/tls.md#internal-tls";
-
-/** One line for each, with its remedy. */
-export const textOf = (findings: Finding[]): string =>
-  findings.map(({ what, remedy }) => `\n  - ${what}\n    fix: ${remedy}`).join("");
 
 /**
  * Refuses a cluster on which an update would fail, with all reasons at once, and warns of what the cloud will lack. A

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { KubeObject } from "../../../components/chart";
-import { type Cluster, type Finding, findingsOn, fixedVolumes } from "../../../components/preflight";
+import { type Cluster, type Finding, fixedVolumes } from "../../../components/preflight";
+import { findingsOn } from "../../../components/preflight/requirements";
 import { pendingCertificates } from "../../../components/preflight/cluster";
 import { migrationsOf } from "../../../components/preflight/tables";
 import { footprints } from "../../../settings/footprints";

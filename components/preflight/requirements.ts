@@ -1,0 +1,60 @@
+import type { Spec } from "../../settings/footprints";
+import { DEFAULT_KUBE_VERSION } from "../chart/object";
+import { checkBackups } from "./backups";
+import type { Cluster } from "./cluster";
+import { checkDomain } from "./domain";
+import type { Finding } from "./finding";
+import { checkWays } from "./gateway";
+import { imageFindings } from "./images";
+import { checkMonitoring } from "./monitoring";
+import { checkNetworkPlugin } from "./network-plugin";
+import { checkNodes } from "./nodes";
+import { checkStorage } from "./storage";
+import { checkTables, checkUpgradePaths } from "./tables";
+
+/* `genestack check` uses this file, so it must not import the Pulumi SDK, which is slow to load. */
+
+/** All that the cluster lacks for a cloud with these settings. */
+export async function findingsOn(cluster: Cluster, chosen: Spec): Promise<Finding[]> {
+  const { settings } = chosen;
+  return [
+    ...checkVersion(cluster.version),
+    ...(cluster.mayManage ? [] : [unprivileged]),
+    ...checkStorage(cluster, chosen),
+    ...checkBackups(cluster, settings),
+    ...(cluster.ceph ?? []),
+    ...checkTables(cluster.migrations, settings),
+    ...checkUpgradePaths(cluster.migrations, settings),
+    ...checkNodes(cluster, chosen),
+    ...checkDomain(cluster, settings),
+    ...checkNetworkPlugin(cluster, chosen),
+    ...checkWays(cluster, settings),
+    ...checkMonitoring(cluster, settings),
+    ...(cluster.apis.includes("metrics.k8s.io") ? [] : [unmeasured]),
+    ...(await imageFindings(settings, cluster.images)),
+  ];
+}
+
+function checkVersion({ major, minor }: Cluster["version"]): Finding[] {
+  const [, oldestMajor, oldestMinor] = /^v(\d+)\.(\d+)/.exec(DEFAULT_KUBE_VERSION)!.map(Number);
+  if (major > oldestMajor! || (major === oldestMajor && minor >= oldestMinor!)) return [];
+  return [
+    {
+      what: `the cluster runs Kubernetes ${major}.${minor}, but the oldest supported version is ${oldestMajor}.${oldestMinor}`,
+      remedy: "upgrade it, one minor version at a time",
+      blocks: "a first update",
+    },
+  ];
+}
+
+const unprivileged: Finding = {
+  what: "you are not a cluster administrator, and cannot create CRDs and roles",
+  remedy: "use a kubeconfig with the role cluster-admin",
+  blocks: "a first update",
+};
+
+const unmeasured: Finding = {
+  what: "the cluster has no metrics API, which autoscaling needs",
+  remedy: "install metrics-server: https://github.com/kubernetes-sigs/metrics-server",
+  blocks: "nothing",
+};
