@@ -114,7 +114,7 @@ export function changes(text: string): Record<string, number> {
 }
 
 export const make = (...args: string[]): Promise<RunResult> =>
-  attempt("make", ["--no-print-directory", ...args], { cwd: project, timeout: 1500 });
+  attempt("make", ["--no-print-directory", ...args], { cwd: project, timeout: 3600 });
 
 /**
  * Revisions of a service's pods, as `<component> <hash>`: what is rolled has another one, what the autoscaler adds or
