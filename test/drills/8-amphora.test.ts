@@ -1,3 +1,4 @@
+// @timeout 5400
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { run } from "../../lib/run";
