@@ -5,18 +5,23 @@ import { run } from "../../lib/run";
 
 /* The SDK takes seconds to load. dependency-cruiser cannot check this: it also follows type-only imports. */
 
-async function loadsSdk(...modules: string[]): Promise<boolean> {
+async function pulumiFilesLoadedBy(...modules: string[]): Promise<string[]> {
   const script = `
     for (const path of process.argv.slice(1)) require("./" + path);
-    console.log(require.resolve("@pulumi/pulumi") in require.cache);`;
+    console.log(JSON.stringify(Object.keys(require.cache).filter((path) => path.includes("@pulumi"))));`;
   return JSON.parse(await run("node", ["--import", "tsx", "--eval", script, ...modules], { cwd: project }));
 }
 
+test("Reading the settings does not load the Pulumi SDK", async () => {
+  assert.deepEqual(await pulumiFilesLoadedBy("settings/read"), []);
+});
+
 test("Help and the quick commands start without the Pulumi SDK", async () => {
   const modules = ["commands", "check", "verify", "history", "versions", "backup", "orphans", "nodes"];
-  assert.equal(await loadsSdk(...modules.map((name) => `cli/${name}`)), false);
+  assert.deepEqual(await pulumiFilesLoadedBy(...modules.map((name) => `cli/${name}`)), []);
 });
 
 test("The check detects the SDK in a module that needs it", async () => {
-  assert.equal(await loadsSdk("components/cluster/deployed"), true);
+  const files = await pulumiFilesLoadedBy("components/cluster/deployed");
+  assert.ok(files.includes(require.resolve("@pulumi/pulumi")));
 });

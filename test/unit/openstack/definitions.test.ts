@@ -9,7 +9,6 @@ import { installServices, type Services } from "../../../components/install/serv
 import { programText, withImports } from "../../../components/service/program";
 import { scriptFiles, scriptPath } from "../../../components/service/script-files";
 import { project } from "../../../lib/paths";
-import { run } from "../../../lib/run";
 import { apiPorts } from "../../../releases/services";
 import { versions } from "../../../releases/versions";
 import { specOf } from "../../../settings/footprints";
@@ -143,9 +142,4 @@ test("Scripts have unique names, and import only their own folder's and the shar
         `${name}: ${module}`,
       );
   assert.throws(() => programText("missing.py"), /no scripts folder .* has missing\.py/);
-});
-
-test("Reading the settings does not load Pulumi's SDK", async () => {
-  const script = `require("./settings/read"); console.log(Object.keys(require.cache).filter((path) => path.includes("@pulumi")))`;
-  assert.equal(await run("node", ["--import", "tsx", "--eval", script], { cwd: project }), "[]\n");
 });
