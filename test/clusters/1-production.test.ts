@@ -43,6 +43,14 @@ const config = merge(lowIdleLoad, {
   ...machine,
   "genestack:services": ["keystone", "glance", "placement", "neutron", "nova"],
   "genestack:clusterDomain": clusterDomain,
+  "genestack:monitoring": {
+    patches: [
+      {
+        target: { kind: "Prometheus" },
+        patch: { spec: { scrapeInterval: "60s", evaluationInterval: "60s" } },
+      },
+    ],
+  },
   "genestack:nodes": {
     controlPlane: { labels: { "example.org/control-plane": "yes" }, tolerations },
     compute: { labels: { "example.org/compute": "yes" }, tolerations },

@@ -7,6 +7,7 @@ import type { Api } from "../support/api";
 import { startBaseWithCeph } from "../support/base-with-ceph";
 import { eventually, kubectl, kubectlJson, mariadb, namespace, secret } from "../support/cloud";
 import { cloudFaults } from "../support/cloud-faults";
+import { lowIdleLoad, slowProbes } from "../support/low-idle-load";
 import { monitoring, query, type Receiver, startReceiver, untilSilent, urlsOf } from "../support/monitoring";
 
 /* Monitoring of `base`. 8-alerts.test.ts has the faults of pods, MariaDB and RabbitMQ. */
@@ -15,7 +16,12 @@ let api: Api;
 let receiver: Receiver;
 
 before(async () => {
-  api = await startBaseWithCeph({ ...monitoring, "genestack:logFormat": "json" });
+  api = await startBaseWithCeph({
+    ...lowIdleLoad,
+    ...monitoring,
+    "genestack:cinder": { patches: [slowProbes] },
+    "genestack:logFormat": "json",
+  });
   receiver = await startReceiver();
   await untilSilent();
 });

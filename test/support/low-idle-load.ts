@@ -4,13 +4,13 @@ const period = (probe: string, value: number) => ({
   value,
 });
 
-const slowProbes = {
+export const slowProbes = {
   target: { kind: "StatefulSet|DaemonSet" },
   patch: [period("readinessProbe", 120), period("livenessProbe", 600)],
 };
 
 /**
- * Settings that leave CPU for several emulated instances. An idle `base` nearly fills two slow cores, largely with exec
+ * Settings that leave CPU for monitoring or emulated instances. An idle `base` nearly fills two slow cores, largely with exec
  * probes and polling. Slower probes detect a hung pod later, so do not use these settings to test failover times.
  */
 export const lowIdleLoad = {
@@ -18,14 +18,6 @@ export const lowIdleLoad = {
     patches: [{ target: { kind: "MariaDB" }, patch: { spec: { readinessProbe: { periodSeconds: 10 } } } }],
   },
   "genestack:glance": { replicas: { min: 1, max: 1 } },
-  "genestack:monitoring": {
-    patches: [
-      {
-        target: { kind: "Prometheus" },
-        patch: { spec: { scrapeInterval: "60s", evaluationInterval: "60s" } },
-      },
-    ],
-  },
   "genestack:neutron": { patches: [slowProbes], ovn: { patches: [slowProbes] } },
   "genestack:nova": {
     patches: [slowProbes],
