@@ -6,7 +6,7 @@ import { renderPolicies } from "../../service/configuration";
 import { type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { authorityFile } from "../../service/internal-tls";
-import { environment } from "../../service/program";
+import { environment, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { portsOf } from "../../service/service-url";
 import { objectStorageEgress } from "../../service/storage";
@@ -78,7 +78,7 @@ const buildStaticFiles = (release = ""): string =>
   [
     `${djangoAdmin} collectstatic --noinput --verbosity=0`,
     ...(release < "2026.1" ? [] : [importThemeVariables]),
-    `${djangoAdmin} compress --verbosity=0`,
+    pythonCommand("horizon_compress.py").join(" "),
   ].join("; ");
 
 type ShownService = Pick<OpenStackService, "endpoints"> &
@@ -181,7 +181,7 @@ export function horizon({
           ...(plugins.length > 0 ? [{ name: "LOCAL_PLUGINS", value: plugins.join(" ") }] : []),
         ],
         volumes: {
-          programs: { path: "/programs", files: ["local.py", "horizon_login.py"] },
+          programs: { path: "/programs", files: ["local.py", "horizon_compress.py", "horizon_login.py"] },
           uploads: uploadVolume(maxUploadSize),
         },
       },

@@ -35,7 +35,7 @@ test("Horizon is served by uwsgi, its files as well, from where they are made be
     "--static-map=/static=/var/lib/horizon/static",
   ])
     assert.ok(command.includes(argument), argument);
-  assert.match(init!.files!.command.join(" "), /collectstatic.*compress/);
+  assert.match(init!.files!.command.join(" "), /collectstatic.*\/programs\/horizon_compress\.py/);
   assert.match(files["local_settings.py"]!, /^STATIC_ROOT = "\/var\/lib\/horizon\/static"$/m);
   // The image is read-only, and the volume outlives a container.
   assert.deepEqual(volumes!.state, { path: "/var/lib/horizon" });
@@ -44,7 +44,7 @@ test("Horizon is served by uwsgi, its files as well, from where they are made be
 test("the settings of a cloud are found ahead of those in the image", () => {
   assert.deepEqual(volumes!.programs, {
     path: "/programs",
-    files: ["local.py", "horizon_login.py", "wsgi_loader.py"],
+    files: ["local.py", "horizon_compress.py", "horizon_login.py", "wsgi_loader.py"],
   });
   assert.ok(env!.some((one) => one.name === "PYTHONPATH" && "value" in one && one.value === "/programs"));
 });
