@@ -187,7 +187,7 @@ spec:
         - command:
             - /bin/sh
             - -euc
-            - /var/lib/openstack/bin/django-admin collectstatic --noinput --verbosity=0; /var/lib/openstack/bin/django-admin compress --verbosity=0
+            - /var/lib/openstack/bin/django-admin collectstatic --noinput --verbosity=0; /var/lib/openstack/bin/python /programs/horizon_compress.py
           env:
             - name: DJANGO_SETTINGS_MODULE
               value: openstack_dashboard.settings
@@ -283,7 +283,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-dashboard-programs-73e463323309
+                  name: horizon-dashboard-programs-b5e766c36fe9
         - emptyDir: {}
           name: state
         - emptyDir:
@@ -330,9 +330,28 @@ spec:
     kind: Deployment
     name: horizon-dashboard
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-73e463323309
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-b5e766c36fe9
 apiVersion: v1
 data:
+  horizon_compress.py: |
+    """Runs `django-admin compress` with one worker thread.
+
+    django-compressor always starts four, but pyScss is not thread-safe: a thread can read the scanner's token patterns
+    while another still compiles them, and then reports a syntax error in a valid style sheet.
+    """
+
+    import concurrent.futures
+
+    from django.core.management import execute_from_command_line
+
+
+    class SerialExecutor(concurrent.futures.ThreadPoolExecutor):
+        def __init__(self, *_args: object, **_options: object) -> None:
+            super().__init__(max_workers=1)
+
+
+    concurrent.futures.ThreadPoolExecutor = SerialExecutor  # type: ignore[misc]
+    execute_from_command_line(["django-admin", "compress", "--verbosity=0"])
   horizon_login.py: |
     """Horizon's log-in page, with the default domain for those who name none.
 
@@ -582,7 +601,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-dashboard-programs-73e463323309
+  name: horizon-dashboard-programs-b5e766c36fe9
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-heat-policy-yaml-39d75b590d1b
