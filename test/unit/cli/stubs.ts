@@ -89,7 +89,15 @@ case "$*" in
   "get pods"*"--output=json") echo '{"items": []}' ;;
   "get cronjob"*) cat cronjob ;;
   "get jobs"*) cat jobs ;;
-  create*) case "$(tee -a calls)" in *count-rows*) echo job.batch/rows ;; *schema-versions*) echo job.batch/versions ;; *) echo job.batch/backup-by-hand-1 ;; esac ;;
+  create*)
+    # As a whole line, because a concurrent call may log next.
+    job=$(cat)
+    printf '%s\\n' "$job" >>calls
+    case "$job" in
+      *count-rows*) echo job.batch/rows ;;
+      *schema-versions*) echo job.batch/versions ;;
+      *) echo job.batch/backup-by-hand-1 ;;
+    esac ;;
   *"--output=json") cat status ;;
   *job.batch/rows*--all-containers*) cat rows ;;
   *job.batch/versions*--all-containers*) cat versions ;;
