@@ -65,18 +65,13 @@ export function attempt(command: string, args: string[], options: RunOptions = {
       });
     if (options.line) createInterface({ input: child.stdout }).on("line", options.line);
     child.stdin.on("error", () => undefined).end(options.input ?? "");
-    const end = () => {
+    child.on("error", (error) => fail(new UserError(`cannot run ${command}`, { why: error.message })));
+    // Node emits this after "error" too.
+    child.on("close", (code, signal) => {
       children.delete(child);
       finishing.delete(child);
       if (timer) clearTimeout(timer);
       if (log !== undefined) closeSync(log);
-    };
-    child.on("error", (error) => {
-      end();
-      fail(new UserError(`cannot run ${command}`, { why: error.message }));
-    });
-    child.on("close", (code, signal) => {
-      end();
       done({ code: code ?? 128, ...text, stderr: text.stderr + (signal ? `\n${command}: ${signal}` : "") });
     });
   });

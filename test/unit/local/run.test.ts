@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { project } from "../../../lib/paths";
 import { duration } from "../../../lib/progress";
 import { attempt, interruptChildren, run } from "../../../lib/run";
 import { changes } from "../../support/cloud";
@@ -10,6 +11,12 @@ test("A command that fails is named with its last lines", async () => {
 
 test("A command that does not exist is an error of the user's", async () => {
   await assert.rejects(run("no-such-command", []), /cannot run no-such-command/);
+});
+
+test("A missing command with a log file does not crash its caller", async () => {
+  const program = `require("./lib/run").run("no-such-command", [], { log: "/dev/null" }).catch(console.log)`;
+  const output = await run(process.execPath, ["--import=tsx", "--eval", program], { cwd: project });
+  assert.match(output, /cannot run no-such-command/);
 });
 
 test("Input reaches the command, output and exit code come back", async () => {
@@ -35,8 +42,10 @@ test("A command that takes too long is killed", async () => {
 test("An interrupt lets a command finish that is to finish, and reaches no other", async () => {
   const script = "trap 'echo finished; exit 3' INT; echo started; while :; do sleep 0.05; done";
   assert.equal(interruptChildren(), false);
-  const command = attempt("sh", ["-c", script], { finishes: true, timeout: 20 });
-  await new Promise((done) => setTimeout(done, 500));
+  let command;
+  await new Promise((line) => {
+    command = attempt("sh", ["-c", script], { finishes: true, timeout: 20, line });
+  });
   assert.equal(interruptChildren(), true);
   assert.deepEqual(await command, { code: 3, stdout: "started\nfinished\n", stderr: "" });
   assert.equal(interruptChildren(), false);
