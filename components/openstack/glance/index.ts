@@ -174,6 +174,8 @@ export function glance({
         manage,
         "db_load_metadefs",
         `${environment}/etc/glance/metadefs`,
+        // Completes the namespace that an interrupted run was loading.
+        "merge",
       ]),
     },
     jobOptions: {},

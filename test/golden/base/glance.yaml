@@ -917,7 +917,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-metadefs-1d1cfa5b75c3
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-metadefs-a5059cab5d65
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -929,7 +929,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-metadefs-1d1cfa5b75c3
+  name: glance-metadefs-a5059cab5d65
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -962,6 +962,7 @@ spec:
             - /var/lib/openstack/bin/glance-manage
             - db_load_metadefs
             - /var/lib/openstack/etc/glance/metadefs
+            - merge
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -1134,7 +1135,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-seed-py-cd792aef1707
+                  name: glance-seed-py-08a74b317e20
         - emptyDir: {}
           name: state
 ---
@@ -1944,13 +1945,14 @@ metadata:
   name: glance-register-programs-640e6e76e585
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-seed-py-cd792aef1707
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-seed-py-08a74b317e20
 apiVersion: v1
 data:
   seed.py: |
     """Runs a command that fills a table with defaults, unless the table has ever had a row.
 
-    The table's AUTO_INCREMENT tells: it outlives deleted rows, and is part of every backup.
+    The table's AUTO_INCREMENT tells: it outlives deleted rows, and is part of every backup. A marker table exists until the
+    command has succeeded, so that an interrupted command runs again. It must accept the rows that it has already inserted.
 
     Usage: seed.py VARIABLE TABLE COMMAND...    VARIABLE: the environment variable with the database's URL
     """
@@ -1965,12 +1967,17 @@ data:
 
 
     def main(variable: str, table: str, *command: str) -> None:
-        with sqlalchemy.create_engine(os.environ[variable]).connect() as connection:
+        engine = sqlalchemy.create_engine(os.environ[variable], poolclass=sqlalchemy.pool.NullPool)
+        key = sqlalchemy.Column("id", sqlalchemy.Integer, primary_key=True)
+        marker = sqlalchemy.Table(f"genestack_seeding_{table}", sqlalchemy.MetaData(), key)
+        with engine.connect() as connection:
             next_id = connection.execute(sqlalchemy.text(NEXT_ID), {"name": table}).scalar_one()
-        if next_id > 1:
+        if next_id > 1 and not sqlalchemy.inspect(engine).has_table(marker.name):
             print(f"Table {table} was filled before. Nothing to do.", flush=True)
             return
+        marker.create(engine, checkfirst=True)
         subprocess.run(command, check=True)
+        marker.drop(engine)
 
 
     if __name__ == "__main__":
@@ -1984,7 +1991,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-seed-py-cd792aef1707
+  name: glance-seed-py-08a74b317e20
   namespace: openstack
 ---
 # kubernetes:core/v1:PersistentVolumeClaim glance-chart/PersistentVolumeClaim/openstack/glance-images

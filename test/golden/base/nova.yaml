@@ -3994,7 +3994,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-d2dee74ad516
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-5b0e63a5a635
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4006,7 +4006,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-flavors-d2dee74ad516
+  name: nova-flavors-5b0e63a5a635
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4254,7 +4254,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-flavors-programs-2d89ed57d189
+                  name: nova-flavors-programs-8473a1826527
         - emptyDir: {}
           name: state
 ---
@@ -5595,7 +5595,7 @@ metadata:
   name: nova-cryptsetup-5feec222e03b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-flavors-programs-2d89ed57d189
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-flavors-programs-8473a1826527
 apiVersion: v1
 data:
   flavors.py: |
@@ -5604,8 +5604,10 @@ data:
     Usage: flavors.py CONFIGURATION REGION
     """
 
+    import contextlib
     import sys
 
+    import keystoneauth1.exceptions
     import own_user
 
     # Name: MiB of memory, GiB of disk, processors.
@@ -5621,8 +5623,10 @@ data:
     def main(configuration: str, region: str) -> None:
         compute = own_user.api(configuration, region, "compute")
         for name, (ram, disk, vcpus) in FLAVORS.items():
-            compute.post("/flavors", json={"flavor": {"name": name, "ram": ram, "disk": disk, "vcpus": vcpus}})
-            print(f"created flavor {name}", flush=True)
+            # An interrupted run or a retried request has already created it.
+            with contextlib.suppress(keystoneauth1.exceptions.Conflict):
+                compute.post("/flavors", json={"flavor": {"name": name, "ram": ram, "disk": disk, "vcpus": vcpus}})
+                print(f"created flavor {name}", flush=True)
 
 
     if __name__ == "__main__":
@@ -5665,7 +5669,8 @@ data:
   seed.py: |
     """Runs a command that fills a table with defaults, unless the table has ever had a row.
 
-    The table's AUTO_INCREMENT tells: it outlives deleted rows, and is part of every backup.
+    The table's AUTO_INCREMENT tells: it outlives deleted rows, and is part of every backup. A marker table exists until the
+    command has succeeded, so that an interrupted command runs again. It must accept the rows that it has already inserted.
 
     Usage: seed.py VARIABLE TABLE COMMAND...    VARIABLE: the environment variable with the database's URL
     """
@@ -5680,12 +5685,17 @@ data:
 
 
     def main(variable: str, table: str, *command: str) -> None:
-        with sqlalchemy.create_engine(os.environ[variable]).connect() as connection:
+        engine = sqlalchemy.create_engine(os.environ[variable], poolclass=sqlalchemy.pool.NullPool)
+        key = sqlalchemy.Column("id", sqlalchemy.Integer, primary_key=True)
+        marker = sqlalchemy.Table(f"genestack_seeding_{table}", sqlalchemy.MetaData(), key)
+        with engine.connect() as connection:
             next_id = connection.execute(sqlalchemy.text(NEXT_ID), {"name": table}).scalar_one()
-        if next_id > 1:
+        if next_id > 1 and not sqlalchemy.inspect(engine).has_table(marker.name):
             print(f"Table {table} was filled before. Nothing to do.", flush=True)
             return
+        marker.create(engine, checkfirst=True)
         subprocess.run(command, check=True)
+        marker.drop(engine)
 
 
     if __name__ == "__main__":
@@ -5699,7 +5709,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-flavors-programs-2d89ed57d189
+  name: nova-flavors-programs-8473a1826527
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-iscsiadm-ee9c045f4a96

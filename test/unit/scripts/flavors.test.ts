@@ -5,7 +5,7 @@ import { withStubs } from "./stubs";
 
 test("The default flavors are created", { skip }, async () => {
   const flavors = (await withStubs(
-    ["own_user"],
+    ["keystoneauth1.exceptions", "own_user"],
     `
 import flavors
 flavors.main("nova.conf", "RegionOne")

@@ -3,8 +3,10 @@
 Usage: flavors.py CONFIGURATION REGION
 """
 
+import contextlib
 import sys
 
+import keystoneauth1.exceptions
 import own_user
 
 # Name: MiB of memory, GiB of disk, processors.
@@ -20,8 +22,10 @@ FLAVORS = {
 def main(configuration: str, region: str) -> None:
     compute = own_user.api(configuration, region, "compute")
     for name, (ram, disk, vcpus) in FLAVORS.items():
-        compute.post("/flavors", json={"flavor": {"name": name, "ram": ram, "disk": disk, "vcpus": vcpus}})
-        print(f"created flavor {name}", flush=True)
+        # An interrupted run or a retried request has already created it.
+        with contextlib.suppress(keystoneauth1.exceptions.Conflict):
+            compute.post("/flavors", json={"flavor": {"name": name, "ram": ram, "disk": disk, "vcpus": vcpus}})
+            print(f"created flavor {name}", flush=True)
 
 
 if __name__ == "__main__":
