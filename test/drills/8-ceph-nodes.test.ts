@@ -23,6 +23,7 @@ import {
   untilActive,
   untilStatus,
 } from "../support/instances";
+import { lowIdleLoad, slowProbes } from "../support/low-idle-load";
 
 /* `base` on three nodes with Ceph, on the release that the README recommends. */
 
@@ -34,7 +35,11 @@ let written: string;
 const act = (action: object) => api("compute", `POST /servers/${instance.id}/action`, action);
 
 before(async () => {
-  api = await startBaseWithCeph({ "genestack:release": "2026.1" });
+  api = await startBaseWithCeph({
+    ...lowIdleLoad,
+    "genestack:cinder": { patches: [slowProbes] },
+    "genestack:release": "2026.1",
+  });
 });
 
 test("genestack verify passes", async (context) => context.diagnostic((await assertVerified()).text));
