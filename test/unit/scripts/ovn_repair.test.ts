@@ -19,6 +19,22 @@ let ovn: string[];
 let neutron: string[];
 /** What becomes of OVN's once it was asked. */
 let next: (() => void) | undefined;
+const externalIds = new Map<string, string>();
+
+function transact({ table, mutations = [] }: any): object[] {
+  if (table === "Logical_Switch") {
+    const rows = ovn.map((network) => ({ name: `neutron-${network}` }));
+    next?.();
+    return rows;
+  }
+  assert.equal(table, "NB_Global");
+  for (const [, mutator, [, values]] of mutations)
+    for (const value of values) {
+      if (mutator === "delete") externalIds.delete(value);
+      else externalIds.set(value[0], value[1]);
+    }
+  return [{ external_ids: ["map", [...externalIds]] }];
+}
 
 before(async () => {
   if (skip) return;
@@ -35,12 +51,8 @@ before(async () => {
       socket.on("error", () => {});
       socket.on("data", (data) => {
         const { id, method, params } = JSON.parse(data.toString());
-        assert.deepEqual(
-          [method, params[0], params[1].table],
-          ["transact", "OVN_Northbound", "Logical_Switch"],
-        );
-        const rows = ovn.map((network) => ({ name: `neutron-${network}` }));
-        next?.();
+        assert.deepEqual([method, params[0]], ["transact", "OVN_Northbound"]);
+        const rows = transact(params[1]);
         socket.write(JSON.stringify({ id, result: [{ rows }], error: null }));
       });
     },
@@ -54,10 +66,13 @@ after(() => {
   silent?.close();
   if (folder) rmSync(folder, { recursive: true });
 });
-beforeEach(() => (next = undefined));
+beforeEach(() => {
+  next = undefined;
+  externalIds.clear();
+});
 
 /** Runs the program; `repaired` tells whether it called for Neutron's. */
-async function repair() {
+async function repair(sync = "touch") {
   const script = `
 import json, os, sys, time
 from contextlib import nullcontext
@@ -74,7 +89,7 @@ ovn_repair.main(*arguments)`;
   rmSync(marker, { force: true });
   const [first, second] = [silent, server].map((one) => (one.address() as AddressInfo).port);
   const { code, stdout, stderr } = await python(
-    ["-c", script, programs, JSON.stringify(neutron), join(folder, "identity.pem"), "touch", marker],
+    ["-c", script, programs, JSON.stringify(neutron), join(folder, "identity.pem"), sync, marker],
     {
       OS_DATABASE__CONNECTION: "mysql://neutron",
       OS_OVN__OVN_NB_CONNECTION: `ssl:127.0.0.1:${first},ssl:127.0.0.1:${second}`,
@@ -124,3 +139,18 @@ test("what is missing afterwards is a failure that says what", { skip }, async (
   assert.deepEqual([code, repaired], [1, true]);
   assert.match(output, /still missing in OVN: a b/);
 });
+
+test(
+  "a sync that failed after it had created the networks is repeated until it succeeds",
+  { skip },
+  async () => {
+    [neutron, ovn] = [["a", "b"], []];
+    assert.equal((await repair("false")).code, 1);
+    ovn = neutron;
+    assert.equal((await repair("false")).code, 1);
+    for (const expected of [true, false]) {
+      const { code, output, repaired } = await repair();
+      assert.deepEqual([code, repaired], [0, expected], output);
+    }
+  },
+);

@@ -6,7 +6,7 @@ import { withStubs } from "./stubs";
 /** Runs the Job once for each restore and exit code of the sync; returns which runs synced, and OVN's external_ids. */
 const runs = (...jobs: [restore: string, code: number][]) =>
   withStubs(
-    ["northbound"],
+    [],
     `
 import contextlib, ovn_sync
 ids = {"neutron:other": "kept"}

@@ -8,6 +8,21 @@ import ssl
 import sys
 import urllib.parse
 
+GLOBAL_ROW = {"table": "NB_Global", "where": []}
+
+
+def get_external_id(identity: str, key: str) -> str | None:
+    (row,) = transact(identity, {"op": "select", **GLOBAL_ROW, "columns": ["external_ids"]})["rows"]
+    _, pairs = row["external_ids"]
+    return dict(pairs).get(key)
+
+
+def set_external_id(identity: str, key: str, value: str | None) -> None:
+    """None removes the key."""
+    pairs = [] if value is None else [[key, value]]
+    mutations = [["external_ids", "delete", ["set", [key]]], ["external_ids", "insert", ["map", pairs]]]
+    transact(identity, {"op": "mutate", **GLOBAL_ROW, "mutations": mutations})
+
 
 def transact(identity: str, operation: dict) -> dict:
     """The result of one operation, from the first server that answers."""

@@ -20,6 +20,8 @@ import sqlalchemy
 
 # Seconds after which a network that was just being made or deleted is in both databases, or in neither.
 SETTLED = 15
+# The sync creates networks before ports, ACLs and routers, so the networks do not show whether it has finished.
+MARKER = "genestack:repair"
 
 
 def in_neutron() -> set[str]:
@@ -39,10 +41,15 @@ def main(identity: str, *command: str) -> None:
     if lost:
         time.sleep(SETTLED)
         lost &= in_neutron() - in_ovn(identity)
-    if not lost:
+    if lost:
+        print(f"OVN has lost {len(lost)} networks that Neutron has: {' '.join(command)}", flush=True)
+        northbound.set_external_id(identity, MARKER, "unfinished")
+    elif northbound.get_external_id(identity, MARKER):
+        print(f"The last repair did not finish: {' '.join(command)}", flush=True)
+    else:
         return
-    print(f"OVN has lost {len(lost)} networks that Neutron has: {' '.join(command)}", flush=True)
     subprocess.run(command, check=True)
+    northbound.set_external_id(identity, MARKER, None)
     lost &= in_neutron() - in_ovn(identity)
     if lost:
         sys.exit(f"these networks are still missing in OVN: {' '.join(sorted(lost))}")

@@ -12,26 +12,14 @@ import sys
 import northbound
 
 KEY = "genestack:restore"
-GLOBAL_ROW = {"table": "NB_Global", "where": []}
-
-
-def recorded(identity: str) -> str | None:
-    (row,) = northbound.transact(identity, {"op": "select", **GLOBAL_ROW, "columns": ["external_ids"]})["rows"]
-    _, pairs = row["external_ids"]
-    return dict(pairs).get(KEY)
-
-
-def record(identity: str, restore: str) -> None:
-    mutations = [["external_ids", "delete", ["set", [KEY]]], ["external_ids", "insert", ["map", [[KEY, restore]]]]]
-    northbound.transact(identity, {"op": "mutate", **GLOBAL_ROW, "mutations": mutations})
 
 
 def main(identity: str, restore: str, *command: str) -> None:
-    if recorded(identity) == restore:
+    if northbound.get_external_id(identity, KEY) == restore:
         print(f"OVN was already synchronized after restore {restore}. Nothing to do.", flush=True)
         return
     subprocess.run(command, check=True)
-    record(identity, restore)
+    northbound.set_external_id(identity, KEY, restore)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,85 @@
+// @needs cloud
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { findCronJob, JobFailed, runJob } from "../../cli/jobs";
+import { type Api, apiAs } from "../support/api";
+import { eventually, kubectl, kubectlJson, namespace } from "../support/cloud";
+
+const cronJob = "neutron-ovn-repair";
+const pod = "ovn-nb-0";
+
+let api: Api;
+let network: string;
+let subnet: string;
+let router: string;
+let original: string[];
+
+const create = async (kind: string, fields: object): Promise<string> =>
+  (await api("network", `POST /v2.0/${kind}s`, { [kind]: { name: "ovn-loss", ...fields } }))[kind].id;
+
+const nbctl = (...args: string[]) =>
+  kubectl("exec", "-n", namespace, pod, "--", "ovn-nbctl", "--db=unix:/run/ovn/db.sock", ...args);
+
+const setSuspended = (suspend: boolean) =>
+  kubectl("patch", "cronjob", "-n", namespace, cronJob, "--patch", JSON.stringify({ spec: { suspend } }));
+
+/** What identifies the switches, routers, ports and ACLs. Their UUIDs change in a repair. */
+async function contents(): Promise<string[]> {
+  const tables = ["Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port"];
+  const names = tables.flatMap((table) => ["--", "--columns=name", "list", table]);
+  const lines = await nbctl("--bare", ...names, "--", "--columns=match", "list", "ACL");
+  return lines.split("\n").filter(Boolean).sort();
+}
+
+/** With `fails`, Neutron's sync fails if the Job starts it. */
+async function repair({ fails = false } = {}): Promise<void> {
+  await runJob((await findCronJob(cronJob))!, ({ containers: [{ command }] }) => {
+    if (fails) command[command.findIndex((word) => word.endsWith("sync-util"))] = "false";
+  });
+}
+
+before(async () => {
+  await setSuspended(true);
+  await eventually("no scheduled repair is running", 300, async () => {
+    const { status } = await kubectlJson("get", "cronjob", "-n", namespace, cronJob);
+    return !status.active;
+  });
+  api = await apiAs();
+  network = await create("network", {});
+  subnet = await create("subnet", { network_id: network, ip_version: 4, cidr: "192.0.2.0/24" });
+  router = await create("router", {});
+  await api("network", `PUT /v2.0/routers/${router}/add_router_interface`, { subnet_id: subnet });
+  original = await contents();
+  assert.ok(original.includes(`neutron-${router}`));
+});
+
+after(async () => {
+  await setSuspended(false);
+  await api("network", `PUT /v2.0/routers/${router}/remove_router_interface`, { subnet_id: subnet });
+  await api("network", `DELETE /v2.0/routers/${router}`);
+  await api("network", `DELETE /v2.0/networks/${network}`);
+});
+
+test("A repair that was interrupted after the networks is completed, once", async () => {
+  await nbctl("ls-del", `neutron-${network}`, "--", "lr-del", `neutron-${router}`);
+  await assert.rejects(repair({ fails: true }), JobFailed);
+  await nbctl("ls-add", `neutron-${network}`);
+
+  await repair();
+
+  assert.deepEqual(await contents(), original);
+  await assert.doesNotReject(repair({ fails: true }));
+});
+
+test("The northbound database is rebuilt after the loss of its volume, and Neutron uses it", async () => {
+  await kubectl("delete", "-n", namespace, `pvc/data-${pod}`, `pod/${pod}`);
+  await eventually("OVN has a new database", 300, async () => !(await nbctl("ls-list")).includes(network));
+
+  await repair();
+
+  assert.deepEqual(await contents(), original);
+  const port = await create("port", { network_id: network });
+  const withPort = await contents();
+  await api("network", `DELETE /v2.0/ports/${port}`);
+  assert.ok(withPort.includes(port));
+});
