@@ -70,6 +70,8 @@ test("a program does not start without the address of a server", async () => {
 
 /** What ovsdb-tool does, as far as it shows: `what` is in the file that it makes. */
 const tool = [
+  // It does not overwrite a file.
+  "set -o noclobber",
   "case $1 in",
   "  --election-timer=*) shift ;;",
   "esac",
@@ -112,7 +114,7 @@ for (const [what, client] of [
   test(`the first server makes a cluster where there is none: ${what}`, async () => {
     const { calls } = await (await server(0, client)).run();
     assert.deepEqual(made(calls), [
-      `ovsdb-tool --election-timer=5000 create-cluster ${file} /usr/share/ovn/ovn-nb.ovsschema ${name(0)}`,
+      `ovsdb-tool --election-timer=5000 create-cluster ${file}.new /usr/share/ovn/ovn-nb.ovsschema ${name(0)}`,
     ]);
     assert.match(calls.at(-1)!, /^ovsdb-server /);
   });
@@ -120,7 +122,7 @@ for (const [what, client] of [
 test("a first server that has lost its data joins the cluster of the others", async () => {
   const { calls } = await (await server(0, "echo 7.1.0")).run();
   assert.deepEqual(made(calls), [
-    `ovsdb-tool join-cluster ${file} OVN_Northbound ${name(0)} ${name(1)} ${name(2)}`,
+    `ovsdb-tool join-cluster ${file}.new OVN_Northbound ${name(0)} ${name(1)} ${name(2)}`,
   ]);
 });
 
@@ -134,7 +136,7 @@ test("a first server waits while it cannot know whether there is a cluster", asy
 test("the other servers join, and start again with what they have", async () => {
   const { run } = await server(2, refused);
   assert.deepEqual(made((await run()).calls), [
-    `ovsdb-tool join-cluster ${file} OVN_Northbound ${name(2)} ${name(0)} ${name(1)}`,
+    `ovsdb-tool join-cluster ${file}.new OVN_Northbound ${name(2)} ${name(0)} ${name(1)}`,
   ]);
   assert.equal(made((await run()).calls).length, 1);
 });
@@ -143,14 +145,38 @@ test("one server becomes several and several one, with what it has", async () =>
   const { root, run } = await server(0, refused);
   const args = ["OVN_Northbound", "ovn-nb.ovsschema", "6641", "6643", "ovn-nb.openstack.svc"];
   const last = async (servers: string) => made((await run([...args, servers])).calls).at(-1);
-  assert.equal(await last("1"), `ovsdb-tool create ${file} /usr/share/ovn/ovn-nb.ovsschema`);
+  assert.equal(await last("1"), `ovsdb-tool create ${file}.new /usr/share/ovn/ovn-nb.ovsschema`);
   assert.equal(
     await last("3"),
-    `ovsdb-tool --election-timer=5000 create-cluster ${file} ${file}.alone ${name(0)}`,
+    `ovsdb-tool --election-timer=5000 create-cluster ${file}.new ${file} ${name(0)}`,
   );
-  assert.equal(await last("1"), `ovsdb-tool cluster-to-standalone ${file}.alone ${file}`);
+  assert.equal(await last("1"), `ovsdb-tool cluster-to-standalone ${file}.new ${file}`);
   assert.match(readFileSync(join(root, file), "utf8"), /standalone/);
 });
+
+for (const [from, to, conversion] of [
+  ["1", "3", `--election-timer=5000 create-cluster ${file}.new ${file} ${name(0)}`],
+  ["3", "1", `cluster-to-standalone ${file}.new ${file}`],
+] as const)
+  test(`a conversion from ${from} to ${to} replicas that was killed starts again from the same data`, async () => {
+    const { root, run } = await server(0, refused);
+    const args = ["OVN_Northbound", "ovn-nb.ovsschema", "6641", "6643", "ovn-nb.openstack.svc"];
+    await run([...args, from]);
+    const data = readFileSync(join(root, file), "utf8");
+    const stub = join(root, "bin/ovsdb-tool");
+    const working = readFileSync(stub, "utf8");
+    writeFileSync(
+      stub,
+      working.replaceAll('>"$2"', () => '>"$2"; kill -KILL $PPID'),
+    );
+    assert.notEqual((await run([...args, to])).code, 0);
+    assert.equal(readFileSync(join(root, file), "utf8"), data);
+
+    writeFileSync(stub, working);
+    const { code, calls } = await run([...args, to]);
+    assert.equal(code, 0);
+    assert.deepEqual(made(calls).slice(1), Array(2).fill(`ovsdb-tool ${conversion}`));
+  });
 
 test("a new server counts as ready while the only one there was has not made the cluster", async () => {
   const client = [
