@@ -18,31 +18,40 @@ export type FixedVolumes = Record<string, string>;
 
 interface Kind {
   /** What is impossible between the specification that was applied last and the next one. */
-  changes?: (before: Spec, after: Spec) => Impossible[];
-  /** Size of each volume. */
-  size: (spec: Spec) => string;
-  /** Claim of the first volume of the object with this name. */
-  claim: (name: string) => string;
+  changes?: (before: Spec, after: Spec, name: string) => Impossible[];
+  volumes?: {
+    /** Size of each volume. */
+    size: (spec: Spec) => string;
+    /** Claim of the first volume of the object with this name. */
+    claim: (name: string) => string;
+  };
 }
 
 /** Of `group/kind`. */
 const kinds: Record<string, Kind> = {
-  "/PersistentVolumeClaim": { size: (spec) => spec.resources?.requests?.storage, claim: (name) => name },
+  "/PersistentVolumeClaim": {
+    volumes: { size: (spec) => spec.resources?.requests?.storage, claim: (name) => name },
+  },
+  "apps/StatefulSet": {
+    changes: (before, after, name) =>
+      ["ovn-nb", "ovn-sb"].includes(name) ? smallerOvnCluster(before.replicas, after.replicas) : [],
+  },
   "k8s.mariadb.com/MariaDB": {
     changes: (before, after) => [
       ...oneOrSeveral(before.replicas, after.replicas),
       ...otherClass(before.storage?.storageClassName, after.storage?.storageClassName),
     ],
-    size: ({ storage }) => storage?.size,
-    claim: (name) => `storage-${name}-0`,
+    volumes: { size: ({ storage }) => storage?.size, claim: (name) => `storage-${name}-0` },
   },
   "rabbitmq.com/RabbitmqCluster": {
     changes: (before, after) => [
       ...fewerBrokers(before.replicas, after.replicas),
       ...otherClass(before.persistence?.storageClassName, after.persistence?.storageClassName),
     ],
-    size: ({ persistence }) => persistence?.storage,
-    claim: (name) => `persistence-${name}-server-0`,
+    volumes: {
+      size: ({ persistence }) => persistence?.storage,
+      claim: (name) => `persistence-${name}-server-0`,
+    },
   },
 };
 
@@ -102,13 +111,27 @@ function fewerBrokers(before: number, after: number): Impossible[] {
   ];
 }
 
+/** A single replica converts its database to a standalone one, which has no members. */
+function smallerOvnCluster(before: number, after: number): Impossible[] {
+  if (after >= before || after <= 1) return [];
+  return [
+    {
+      change: `cannot scale down from ${before} to ${after} OVN database replicas`,
+      why: "the removed replicas would stay Raft members, and count towards the quorum",
+      remedy: `set genestack:neutron.ovn.servers to 1 for one update, and then to ${after}`,
+    },
+  ];
+}
+
 /** Refuses an object that the one which is there cannot become. */
 export function checkChange(before: KubeObject, after: KubeObject, fixed: FixedVolumes = {}): void {
-  const kind = kinds[kindOf(after)];
-  if (!kind) return;
+  const { changes, volumes } = kinds[kindOf(after)] ?? {};
+  const { name } = after.metadata;
   const found = [
-    ...(kind.changes?.(before.spec, after.spec) ?? []),
-    ...otherSize(kind.size(before.spec), kind.size(after.spec), fixed[kind.claim(after.metadata.name)]),
+    ...(changes?.(before.spec, after.spec, name) ?? []),
+    ...(volumes
+      ? otherSize(volumes.size(before.spec), volumes.size(after.spec), fixed[volumes.claim(name)])
+      : []),
   ];
   if (found.length === 0) return;
   const lines = found.map(({ change, why, remedy }) => `${change}: ${why}\n    fix: ${remedy}`);

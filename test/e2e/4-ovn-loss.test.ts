@@ -4,6 +4,7 @@ import { after, before, test } from "node:test";
 import { findCronJob, JobFailed, runJob } from "../../cli/jobs";
 import { type Api, apiAs } from "../support/api";
 import { eventually, kubectl, kubectlJson, namespace } from "../support/cloud";
+import { nbctl } from "../support/ovn";
 
 const cronJob = "neutron-ovn-repair";
 const pod = "ovn-nb-0";
@@ -16,9 +17,6 @@ let original: string[];
 
 const create = async (kind: string, fields: object): Promise<string> =>
   (await api("network", `POST /v2.0/${kind}s`, { [kind]: { name: "ovn-loss", ...fields } }))[kind].id;
-
-const nbctl = (...args: string[]) =>
-  kubectl("exec", "-n", namespace, pod, "--", "ovn-nbctl", "--db=unix:/run/ovn/db.sock", ...args);
 
 const setSuspended = (suspend: boolean) =>
   kubectl("patch", "cronjob", "-n", namespace, cronJob, "--patch", JSON.stringify({ spec: { suspend } }));

@@ -15,6 +15,10 @@ const database = (replicas: number, size = "5Gi", storageClassName?: string) =>
   object("k8s.mariadb.com/v1alpha1", "MariaDB", { replicas, storage: { size, storageClassName } });
 const queue = (replicas: number, storage = "5Gi", storageClassName?: string) =>
   object("rabbitmq.com/v1beta1", "RabbitmqCluster", { replicas, persistence: { storage, storageClassName } });
+const statefulSet = (name: string, replicas: number) => ({
+  ...object("apps/v1", "StatefulSet", { replicas }),
+  metadata: { name },
+});
 const claim = (storage: string) =>
   object("v1", "PersistentVolumeClaim", { resources: { requests: { storage } } });
 
@@ -24,6 +28,9 @@ for (const [what, before, after] of [
   ["larger volumes of a database", database(1, "512Mi"), database(1, "1Gi")],
   ["the same size in another unit", queue(1, "1Gi"), queue(1, "1024Mi")],
   ["more brokers", queue(1), queue(3)],
+  ["more OVN replicas", statefulSet("ovn-nb", 3), statefulSet("ovn-nb", 5)],
+  ["a single OVN replica", statefulSet("ovn-nb", 5), statefulSet("ovn-nb", 1)],
+  ["fewer pods of a service", statefulSet("nova-conductor", 5), statefulSet("nova-conductor", 3)],
   ["a larger claim", claim("10G"), claim("10Gi")],
   ["an object of which nothing is known", object("v1", "Service", {}), object("v1", "Service", {})],
 ] as const)
@@ -71,6 +78,12 @@ for (const [what, before, after, message] of [
     database(1, "5Gi", "fast"),
     database(1, "5Gi", "slow"),
     /cannot move volumes from StorageClass fast to StorageClass slow: .*\n.*genestack:storageClass to "fast"/,
+  ],
+  [
+    "a smaller OVN cluster",
+    statefulSet("ovn-sb", 5),
+    statefulSet("ovn-sb", 3),
+    /from 5 to 3 OVN database replicas: .*\n.*servers to 1 for one update, and then to 3/,
   ],
   ["a first StorageClass", queue(1), queue(1, "5Gi", "fast"), /genestack:storageClass to ""/],
 ] as const)

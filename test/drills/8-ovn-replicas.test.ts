@@ -1,0 +1,63 @@
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { apiAs } from "../support/api";
+import { eventually, kubectl, namespace, pulumi, up } from "../support/cloud";
+import { skipCheckpoints } from "../support/operator";
+import { nbctl } from "../support/ovn";
+
+/** A switch that Neutron does not know, so that no repair can hide its loss. */
+const canary = "canary";
+
+const replicas = (servers: number) => ({ "genestack:neutron": { ovn: { servers } } });
+
+/** Checks that the data is still there, and that a change gets from Neutron to the node. */
+async function assertWorking(): Promise<void> {
+  assert.ok((await nbctl("ls-list")).includes(canary));
+  const api = await apiAs();
+  const { network } = await api("network", "POST /v2.0/networks", { network: {} });
+  await nbctl("--timeout=50", "--wait=hv", "sync");
+  const switches = await nbctl("ls-list");
+  await api("network", `DELETE /v2.0/networks/${network.id}`);
+  assert.ok(switches.includes(network.id));
+}
+
+async function growTo(count: number): Promise<void> {
+  await up(replicas(count));
+  const status = ["ovs-appctl", "--target=/run/ovn/server.ctl", "cluster/status"];
+  for (const [pod, database] of Object.entries({
+    "ovn-nb-0": "OVN_Northbound",
+    "ovn-sb-0": "OVN_Southbound",
+  }))
+    await eventually(`${database} has ${count} members`, 120, async () => {
+      const text = await kubectl("exec", "-n", namespace, pod, "--", ...status, database);
+      return text.match(/ at ssl:/g)?.length === count;
+    });
+}
+
+before(async () => {
+  skipCheckpoints();
+  await nbctl("ls-add", canary);
+});
+
+after(async () => {
+  await up();
+  await nbctl("ls-del", canary);
+});
+
+test("One replica becomes five", async () => {
+  await growTo(5);
+  await assertWorking();
+});
+
+test("The preview refuses three", async () => {
+  const { code, stdout, stderr } = await pulumi(["preview"], replicas(3));
+  assert.notEqual(code, 0);
+  assert.match(stdout + stderr, /cannot scale down from 5 to 3 OVN database replicas/);
+});
+
+test("Five become one, and then three, as the error advises", async () => {
+  await up(replicas(1));
+  await assertWorking();
+  await growTo(3);
+  await assertWorking();
+});
