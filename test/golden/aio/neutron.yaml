@@ -728,7 +728,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: neutron-ovn-repair-programs-61795b5132f2
+                      name: neutron-ovn-repair-programs-9d6de642f5bf
             - emptyDir: {}
               name: state
   schedule: 2-59/5 * * * *
@@ -1722,7 +1722,7 @@ metadata:
   name: neutron-ovn-metadata-agent-ini-1eac7d869711
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-61795b5132f2
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-9d6de642f5bf
 apiVersion: v1
 data:
   northbound.py: |
@@ -1735,6 +1735,21 @@ data:
     import ssl
     import sys
     import urllib.parse
+
+    GLOBAL_ROW = {"table": "NB_Global", "where": []}
+
+
+    def get_external_id(identity: str, key: str) -> str | None:
+        (row,) = transact(identity, {"op": "select", **GLOBAL_ROW, "columns": ["external_ids"]})["rows"]
+        _, pairs = row["external_ids"]
+        return dict(pairs).get(key)
+
+
+    def set_external_id(identity: str, key: str, value: str | None) -> None:
+        """None removes the key."""
+        pairs = [] if value is None else [[key, value]]
+        mutations = [["external_ids", "delete", ["set", [key]]], ["external_ids", "insert", ["map", pairs]]]
+        transact(identity, {"op": "mutate", **GLOBAL_ROW, "mutations": mutations})
 
 
     def transact(identity: str, operation: dict) -> dict:
@@ -1834,6 +1849,8 @@ data:
 
     # Seconds after which a network that was just being made or deleted is in both databases, or in neither.
     SETTLED = 15
+    # The sync creates networks before ports, ACLs and routers, so the networks do not show whether it has finished.
+    MARKER = "genestack:repair"
 
 
     def in_neutron() -> set[str]:
@@ -1853,10 +1870,15 @@ data:
         if lost:
             time.sleep(SETTLED)
             lost &= in_neutron() - in_ovn(identity)
-        if not lost:
+        if lost:
+            print(f"OVN has lost {len(lost)} networks that Neutron has: {' '.join(command)}", flush=True)
+            northbound.set_external_id(identity, MARKER, "unfinished")
+        elif northbound.get_external_id(identity, MARKER):
+            print(f"The last repair did not finish: {' '.join(command)}", flush=True)
+        else:
             return
-        print(f"OVN has lost {len(lost)} networks that Neutron has: {' '.join(command)}", flush=True)
         subprocess.run(command, check=True)
+        northbound.set_external_id(identity, MARKER, None)
         lost &= in_neutron() - in_ovn(identity)
         if lost:
             sys.exit(f"these networks are still missing in OVN: {' '.join(sorted(lost))}")
@@ -1873,7 +1895,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-ovn-repair-programs-61795b5132f2
+  name: neutron-ovn-repair-programs-9d6de642f5bf
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-5d31cb2d3e96

@@ -855,7 +855,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-database-sh-a5baa3aba12f
+                  name: ovn-database-sh-fac759b31553
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -1021,7 +1021,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-database-sh-a5baa3aba12f
+                  name: ovn-database-sh-fac759b31553
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -1506,7 +1506,7 @@ metadata:
   name: ovn-controller-programs-c8bc16b0b8b2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-a5baa3aba12f
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-fac759b31553
 apiVersion: v1
 data:
   ovn-database.sh: |
@@ -1519,6 +1519,8 @@ data:
     set -eu
     database=$1 schema=/usr/share/ovn/$2 port=$3 peer_port=$4 service=$5 servers=$6
     file=/var/lib/ovn/$database.db
+    # A new or converted database replaces the file only when it is complete, so that a restart at any point loses nothing.
+    new=$file.new
     pod=$(hostname)
     # Servers and clients trust whoever has the same key and certificate as they have.
     identity=/etc/ovn-tls/identity.pem
@@ -1556,12 +1558,12 @@ data:
         case $(cluster) in
           yes) break ;;
           # Milliseconds without a word of the leader, after which another one is elected.
-          no) ovsdb-tool --election-timer=5000 create-cluster "$file" "$1" "$(peer 0)" && return ;;
+          no) ovsdb-tool --election-timer=5000 create-cluster "$new" "$1" "$(peer 0)"; return ;;
           unknown) echo "waiting for an answer of $(peers)" >&2; sleep 2 ;;
         esac
       done
       # shellcheck disable=SC2046
-      ovsdb-tool join-cluster "$file" "$database" "$(peer "${pod##*-}")" $(peers)
+      ovsdb-tool join-cluster "$new" "$database" "$(peer "${pod##*-}")" $(peers)
       forget_former &
     }
 
@@ -1587,20 +1589,24 @@ data:
       rm -f /run/ovn/follows
     }
 
+    # ovsdb-tool does not overwrite a file.
+    rm -f "$new"
     if [ "$servers" = 1 ]; then
       if [ ! -e "$file" ]; then
-        ovsdb-tool create "$file" "$schema"
+        ovsdb-tool create "$new" "$schema"
       elif ovsdb-tool db-is-clustered "$file"; then
         # One is left of several.
-        ovsdb-tool cluster-to-standalone "$file.alone" "$file"
-        mv "$file.alone" "$file"
+        ovsdb-tool cluster-to-standalone "$new" "$file"
       fi
     elif [ ! -e "$file" ]; then
       create_or_join "$schema"
     elif ovsdb-tool db-is-standalone "$file"; then
       # One becomes several.
-      mv "$file" "$file.alone"
-      create_or_join "$file.alone"
+      create_or_join "$file"
+    fi
+    if [ -e "$new" ]; then
+      sync "$new"
+      mv "$new" "$file"
     fi
 
     [ "${pod##*-}" = 0 ] || follow_first &
@@ -1630,7 +1636,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-database-sh-a5baa3aba12f
+  name: ovn-database-sh-fac759b31553
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-identity-programs-f1d052aadaeb
