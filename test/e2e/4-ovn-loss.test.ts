@@ -59,9 +59,11 @@ after(async () => {
 });
 
 test("A repair that was interrupted after the networks is completed, once", async () => {
-  await nbctl("ls-del", `neutron-${network}`, "--", "lr-del", `neutron-${router}`);
+  await nbctl("lr-del", `neutron-${router}`);
+  // Renaming the switch, and back, stands for its loss and for the sync's first step.
+  await nbctl("set", "Logical_Switch", `neutron-${network}`, "name=lost");
   await assert.rejects(repair({ fails: true }), JobFailed);
-  await nbctl("ls-add", `neutron-${network}`);
+  await nbctl("set", "Logical_Switch", "lost", `name=neutron-${network}`);
 
   await repair();
 
