@@ -181,11 +181,17 @@ for (const [from, to, conversion] of [
 test("a new server counts as ready while the only one there was has not made the cluster", async () => {
   const client = [
     `case "$*" in *" query ssl:ovn-nb-0."*) ;; *) ${refused} ;; esac`,
-    "if [ -e $calls.asked ]; then echo clustered; exit; fi",
+    // The first connection of a new pod may fail.
+    `if [ ! -e $calls.refused ]; then touch $calls.refused; ${refused}; fi`,
+    "if [ -e $calls.asked ]; then echo clustered; touch $calls.done; exit; fi",
     "touch $calls.asked",
     `echo '[{"rows":[{"model":"standalone"}]}]'`,
   ].join("\n");
   const { root, run } = await server(1, client);
+  writeFileSync(
+    join(root, "bin/ovsdb-server"),
+    `#!/bin/sh\nuntil [ -e ${root}/calls.done ]; do /bin/sleep 0.1; done\n`,
+  );
   // What the file says is seen when the server sleeps, and when it is through.
   writeFileSync(join(root, "bin/sleep"), `#!/bin/sh\nls ${root}/run/ovn >>${root}/seen\n`, { mode: 0o755 });
   await run();

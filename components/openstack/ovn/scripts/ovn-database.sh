@@ -69,9 +69,14 @@ follow_first() {
   first=$(peer 0)
   alone="[\"_Server\", {\"op\": \"select\", \"table\": \"Database\", \"columns\": [\"model\"],
     \"where\": [[\"name\", \"==\", \"$database\"]]}]"
-  # shellcheck disable=SC2086
-  while ovsdb-client $tls --timeout=5 query "${first%:*}:$port" "$alone" 2>/dev/null | grep -q standalone; do
-    touch /run/ovn/follows
+  while kill -0 $$ 2>/dev/null; do
+    # shellcheck disable=SC2086
+    case $(ovsdb-client $tls --timeout=5 query "${first%:*}:$port" "$alone" 2>/dev/null) in
+      *clustered*) break ;;
+      *standalone*) touch /run/ovn/follows ;;
+      # Ask again: a NetworkPolicy admits a new pod only after a moment.
+      *) rm -f /run/ovn/follows ;;
+    esac
     sleep 2
   done
   rm -f /run/ovn/follows
