@@ -21,8 +21,7 @@ async function assertWorking(): Promise<void> {
   assert.ok(switches.includes(network.id));
 }
 
-async function growTo(count: number): Promise<void> {
-  await up(replicas(count));
+async function untilMembers(count: number): Promise<void> {
   const status = ["ovs-appctl", "--target=/run/ovn/server.ctl", "cluster/status"];
   for (const [pod, database] of Object.entries({
     "ovn-nb-0": "OVN_Northbound",
@@ -30,7 +29,7 @@ async function growTo(count: number): Promise<void> {
   }))
     await eventually(`${database} has ${count} members`, 120, async () => {
       const text = await kubectl("exec", "-n", namespace, pod, "--", ...status, database);
-      return text.match(/ at ssl:/g)?.length === count;
+      return text.includes("Status: cluster member") && text.match(/ at ssl:/g)?.length === count;
     });
 }
 
@@ -45,7 +44,8 @@ after(async () => {
 });
 
 test("One replica becomes five", async () => {
-  await growTo(5);
+  await up(replicas(5));
+  await untilMembers(5);
   await assertWorking();
 });
 
@@ -58,6 +58,14 @@ test("The preview refuses three", async () => {
 test("Five become one, and then three, as the error advises", async () => {
   await up(replicas(1));
   await assertWorking();
-  await growTo(3);
+  await up(replicas(3));
+  await untilMembers(3);
+  await assertWorking();
+});
+
+test("The first replicas rejoin their clusters after the loss of their volumes", async () => {
+  const lost = ["ovn-nb-0", "ovn-sb-0"].flatMap((pod) => [`pvc/data-${pod}`, `pod/${pod}`]);
+  await kubectl("delete", "-n", namespace, ...lost);
+  await untilMembers(3);
   await assertWorking();
 });

@@ -107,27 +107,27 @@ const name = (number: number) =>
   `ssl:ovn-nb-${number}.ovn-nb.openstack.svc.cluster.test:664${number < 9 ? 3 : 1}`;
 const file = "/var/lib/ovn/OVN_Northbound.db";
 
-for (const [what, client] of [
-  ["nobody listens", refused],
-  ["the others wait for it", joining],
-] as const)
-  test(`the first server makes a cluster where there is none: ${what}`, async () => {
-    const { calls } = await (await server(0, client)).run();
-    assert.deepEqual(made(calls), [
-      `ovsdb-tool --election-timer=5000 create-cluster ${file}.new /usr/share/ovn/ovn-nb.ovsschema ${name(0)}`,
-    ]);
-    assert.match(calls.at(-1)!, /^ovsdb-server /);
-  });
-
-test("a first server that has lost its data joins the cluster of the others", async () => {
-  const { calls } = await (await server(0, "echo 7.1.0")).run();
+test("the first server makes a cluster where there is none: the others wait for it", async () => {
+  const { calls } = await (await server(0, joining)).run();
   assert.deepEqual(made(calls), [
-    `ovsdb-tool join-cluster ${file}.new OVN_Northbound ${name(0)} ${name(1)} ${name(2)}`,
+    `ovsdb-tool --election-timer=5000 create-cluster ${file}.new /usr/share/ovn/ovn-nb.ovsschema ${name(0)}`,
   ]);
+  assert.match(calls.at(-1)!, /^ovsdb-server /);
 });
 
+for (const [when, client] of [
+  ["at once", "echo 7.1.0"],
+  ["after both refused a connection", `if [ $(grep -c ^ovsdb-client $calls) -le 2 ]; then ${refused}; fi`],
+] as const)
+  test(`a first server that has lost its data joins the cluster of the others: ${when}`, async () => {
+    const { calls } = await (await server(0, client)).run();
+    assert.deepEqual(made(calls), [
+      `ovsdb-tool join-cluster ${file}.new OVN_Northbound ${name(0)} ${name(1)} ${name(2)}`,
+    ]);
+  });
+
 test("a first server waits while it cannot know whether there is a cluster", async () => {
-  const once = `if [ -e $calls.asked ]; then ${refused}; fi; touch $calls.asked; echo "no route" >&2; exit 1`;
+  const once = `if [ -e $calls.asked ]; then ${joining}; fi; touch $calls.asked; echo "no route" >&2; exit 1`;
   const { calls, stderr } = await (await server(0, once)).run();
   assert.match(stderr, /waiting for an answer/);
   assert.equal(made(calls).length, 1);
@@ -142,7 +142,7 @@ test("the other servers join, and start again with what they have", async () => 
 });
 
 test("one server becomes several and several one, with what it has", async () => {
-  const { root, run } = await server(0, refused);
+  const { root, run } = await server(0, joining);
   const args = ["OVN_Northbound", "ovn-nb.ovsschema", "6641", "6643", "ovn-nb.openstack.svc"];
   const last = async (servers: string) => made((await run([...args, servers])).calls).at(-1);
   assert.equal(await last("1"), `ovsdb-tool create ${file}.new /usr/share/ovn/ovn-nb.ovsschema`);
@@ -159,7 +159,7 @@ for (const [from, to, conversion] of [
   ["3", "1", `cluster-to-standalone ${file}.new ${file}`],
 ] as const)
   test(`a conversion from ${from} to ${to} replicas that was killed starts again from the same data`, async () => {
-    const { root, run } = await server(0, refused);
+    const { root, run } = await server(0, joining);
     const args = ["OVN_Northbound", "ovn-nb.ovsschema", "6641", "6643", "ovn-nb.openstack.svc"];
     await run([...args, from]);
     const data = readFileSync(join(root, file), "utf8");

@@ -27,14 +27,15 @@ peers() {
 }
 
 # Whether the others have a cluster already: `yes`, `no`, or `unknown` while one of them cannot be asked. A server that
-# waits for its cluster does not listen for clients yet.
+# waits to join says "not available". A refused connection proves nothing: a member may be restarting, or a NetworkPolicy
+# may not admit this pod yet.
 cluster() {
   answer=no
   for other in $(peers); do
     other=${other%:*}:$port
     # shellcheck disable=SC2086
     error=$(ovsdb-client $tls --timeout=5 get-schema-version "$other" "$database" 2>&1 >/dev/null) && echo yes && return
-    case $error in *refused* | *"not available"*) ;; *) answer=unknown ;; esac
+    case $error in *"not available"*) ;; *) answer=unknown ;; esac
   done
   echo $answer
 }
