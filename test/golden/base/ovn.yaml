@@ -876,7 +876,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-database-sh-fac759b31553
+                  name: ovn-database-sh-7d2af90894c3
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -1042,7 +1042,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-database-sh-fac759b31553
+                  name: ovn-database-sh-7d2af90894c3
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -1527,7 +1527,7 @@ metadata:
   name: ovn-controller-programs-c8bc16b0b8b2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-fac759b31553
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-7d2af90894c3
 apiVersion: v1
 data:
   ovn-database.sh: |
@@ -1560,14 +1560,15 @@ data:
     }
 
     # Whether the others have a cluster already: `yes`, `no`, or `unknown` while one of them cannot be asked. A server that
-    # waits for its cluster does not listen for clients yet.
+    # waits to join says "not available". A refused connection proves nothing: a member may be restarting, or a NetworkPolicy
+    # may not admit this pod yet.
     cluster() {
       answer=no
       for other in $(peers); do
         other=${other%:*}:$port
         # shellcheck disable=SC2086
         error=$(ovsdb-client $tls --timeout=5 get-schema-version "$other" "$database" 2>&1 >/dev/null) && echo yes && return
-        case $error in *refused* | *"not available"*) ;; *) answer=unknown ;; esac
+        case $error in *"not available"*) ;; *) answer=unknown ;; esac
       done
       echo $answer
     }
@@ -1602,9 +1603,14 @@ data:
       first=$(peer 0)
       alone="[\"_Server\", {\"op\": \"select\", \"table\": \"Database\", \"columns\": [\"model\"],
         \"where\": [[\"name\", \"==\", \"$database\"]]}]"
-      # shellcheck disable=SC2086
-      while ovsdb-client $tls --timeout=5 query "${first%:*}:$port" "$alone" 2>/dev/null | grep -q standalone; do
-        touch /run/ovn/follows
+      while kill -0 $$ 2>/dev/null; do
+        # shellcheck disable=SC2086
+        case $(ovsdb-client $tls --timeout=5 query "${first%:*}:$port" "$alone" 2>/dev/null) in
+          *clustered*) break ;;
+          *standalone*) touch /run/ovn/follows ;;
+          # Ask again: a NetworkPolicy admits a new pod only after a moment.
+          *) rm -f /run/ovn/follows ;;
+        esac
         sleep 2
       done
       rm -f /run/ovn/follows
@@ -1657,7 +1663,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-database-sh-fac759b31553
+  name: ovn-database-sh-7d2af90894c3
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-identity-programs-f1d052aadaeb
