@@ -28,8 +28,10 @@ def prune(keep_points: int, keep_days: int) -> None:
 def expired(keep_points: int, keep_days: int) -> list[str]:
     folders = {file.split("/")[0] for file in backups().files()}
     manifests = backup_manifest.read_all()
-    own = [point for point, manifest in manifests.items() if backup_manifest.is_own(manifest)]
-    old = [point for point in own[:-keep_points] if is_older(point, keep_days)]
+    own = {point: manifest for point, manifest in manifests.items() if backup_manifest.is_own(manifest)}
+    # The current binary log is useless without its dump.
+    current = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED][-1:]
+    old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days) and point not in current]
     return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
 
 

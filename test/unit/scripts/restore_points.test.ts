@@ -14,6 +14,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, afterEach, before, beforeEach, test } from "node:test";
+import { setTimeout } from "node:timers/promises";
 import fc from "fast-check";
 import { project } from "../../../lib/paths";
 import { run, type RunResult } from "../../../lib/run";
@@ -476,6 +477,23 @@ test("a log ends only once the next dump is in the store", { skip }, async () =>
   writeFileSync(dumpFile, dump);
   await upload();
   assert.deepEqual(copies(), ["20261223T090000Z"]);
+});
+
+test("Retention keeps the backup of the current log, but not of an earlier log", { skip }, async () => {
+  const [first, second] = partNames(2);
+  const earlier = await follow({});
+  const copy = writeCopy("20261223T090000Z", { [first!]: "before " });
+  await upload();
+  // A name that is taken moves a backup up to a second into the future, where it has no age yet.
+  await setTimeout(1000);
+  await save({ KEEP_POINTS: "1", KEEP_DAYS: "0" });
+  writeFileSync(join(copy, `${second}.sql.zst`), "after");
+  await upload();
+
+  const { code, stderr } = await fetchPoint(timeOf(second!));
+  assert.equal(code, 0, stderr);
+  assert.equal(readFileSync(join(folders.work, "log.sql.zst"), "utf8"), "before after");
+  assert.ok(!existsSync(join(folders.points, earlier)));
 });
 
 test("unreadable backups are listed as such, and hide no other", { skip }, async () => {
