@@ -118,6 +118,9 @@ test("The declared resources exist", async () => {
   assert.deepEqual([disk_format, os_version], ["raw", "24.04"]);
   const { availabilityZoneInfo } = await api("compute", "GET /os-availability-zone");
   assert.equal(availabilityZoneInfo[0].zoneName, "az1");
+  const { volume_types } = await api("block-storage", "GET /types");
+  for (const type of Object.keys(resources.volumeTypes))
+    assert.equal(volume_types.find(({ name }: any) => name === type).is_public, true, type);
   const [{ id, name, description }] = (await api("identity", "GET /projects?tags=genestack:managed"))
     .projects;
   assert.deepEqual([name, description], ["R&D's $(lab)", "Größe {{ x }}"]);
@@ -253,6 +256,29 @@ test("An instance with a vTPM boots", async () => {
   const booted = await boot(api, { imageRef: image }, "tpm");
   assert.match(await ssh(booted, "ls /sys/firmware/acpi/tables"), /TPM2/);
   await deleteInstance(api, booted);
+});
+
+test("What an interrupted run left behind is deleted, and the resources are created", async () => {
+  const name = "genestack:incomplete";
+  await api("compute", "POST /os-aggregates", { aggregate: { name } });
+  await api("block-storage", "POST /types", {
+    volume_type: {
+      name,
+      extra_specs: { "genestack:managed": "true" },
+      "os-volume-type-access:is_public": false,
+    },
+  });
+  const changed = structuredClone(resources);
+  changed.aggregates.resumed = {};
+  changed.volumeTypes.resumed = resources.volumeTypes.encrypted;
+  const { code, text } = await update(changed);
+  assert.equal(code, 0, text);
+  const { aggregates } = await api("compute", "GET /os-aggregates");
+  const { volume_types } = await api("block-storage", "GET /types?is_public=none");
+  for (const found of [aggregates, volume_types]) {
+    const names = found.map((one: any) => one.name);
+    assert.ok(names.includes("resumed") && !names.includes(name), names.join());
+  }
 });
 
 test("Changed resources are updated in place, or recreated if they are unused", async () => {

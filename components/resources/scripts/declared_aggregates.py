@@ -3,7 +3,7 @@
 import time
 
 from cloud_apis import ApiError, Json
-from declared_kind import MARK, Kind, Refused, has_instances, strings
+from declared_kind import INCOMPLETE, MARK, Kind, Refused, has_instances, strings
 
 # Seconds for a new nova-compute to register, and for the scheduler, which maps new hosts once a minute.
 REGISTRATION_SECONDS = 30
@@ -25,7 +25,7 @@ class Aggregates(Kind):
     def existing(self) -> list[Json]:
         aggregates = self.cloud.compute.get("/os-aggregates")["aggregates"]
         for found in aggregates:
-            found["managed"] = found["metadata"].pop(MARK, None) is not None
+            found["managed"] = found["metadata"].pop(MARK, None) is not None or found["name"] == INCOMPLETE
             found["metadata"].pop("availability_zone", None)
             found["hosts"] = set(found["hosts"])
         return aggregates
@@ -53,7 +53,7 @@ class Aggregates(Kind):
         self.cloud.compute.post(f"/os-aggregates/{aggregate['id']}/action", {action: body})
 
     def create(self, wanted: Json) -> None:
-        created = self.cloud.compute.create("/os-aggregates", "aggregate", {"name": wanted["name"]})
+        created = self.cloud.compute.create("/os-aggregates", "aggregate", {"name": INCOMPLETE})
         self.update(created | {"hosts": set(), "metadata": {}}, wanted)
 
     def update(self, found: Json, wanted: Json) -> None:
@@ -65,6 +65,8 @@ class Aggregates(Kind):
         if found["availability_zone"] != wanted["availability_zone"]:
             metadata["availability_zone"] = wanted["availability_zone"]
         self.act(found, "set_metadata", metadata=metadata)
+        if found["name"] != wanted["name"]:
+            self.cloud.compute.put(f"/os-aggregates/{found['id']}", {"aggregate": {"name": wanted["name"]}})
         self.additions += [(found, host) for host in hosts - found["hosts"]]
 
     def add_hosts(self) -> None:

@@ -10,6 +10,8 @@ from cloud_apis import Api, Cloud, Json, quote
 
 # The tag, description or key that marks a resource as created from the stack file.
 MARK = "genestack:managed"
+# The name of a resource that takes several requests to create, until the last one. The next run deletes a leftover.
+INCOMPLETE = "genestack:incomplete"
 
 
 class Refused(Exception):

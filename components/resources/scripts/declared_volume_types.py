@@ -1,7 +1,7 @@
 """Volume types."""
 
 from cloud_apis import Json
-from declared_kind import MARK, Kind, set_extra_specs, strings
+from declared_kind import INCOMPLETE, MARK, Kind, set_extra_specs, strings
 
 LUKS = {"provider": "luks", "cipher": "aes-xts-plain64", "key_size": 256, "control_location": "front-end"}
 
@@ -26,10 +26,12 @@ class VolumeTypes(Kind):
     def create(self, wanted: Json) -> None:
         # The scheduler ignores the mark, as it does all keys with an unknown scope.
         specs = wanted["extra_specs"] | {"volume_backend_name": wanted["backend"], MARK: "true"}
-        fields = {"name": wanted["name"], "description": wanted["description"], "extra_specs": specs}
-        created = self.cloud.volume.create("/types", "volume_type", fields)
+        fields = {"name": INCOMPLETE, "description": wanted["description"], "extra_specs": specs}
+        # Private at first, or users could create unencrypted volumes of an encrypted type.
+        created = self.cloud.volume.create("/types", "volume_type", fields | {"os-volume-type-access:is_public": False})
         if wanted["encrypted"]:
             self.cloud.volume.create(f"/types/{created['id']}/encryption", "encryption", LUKS)
+        self.cloud.volume.put(f"/types/{created['id']}", {"volume_type": {"name": wanted["name"], "is_public": True}})
 
     def update(self, found: Json, wanted: Json) -> None:
         path = f"/types/{found['id']}"

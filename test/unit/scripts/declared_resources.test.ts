@@ -93,3 +93,41 @@ except image_download.Refused as error:
     print(json.dumps(str(error)))`;
   assert.match(String(await withStubs(["keystoneauth1.session"], code)), /has the checksum sha256:ba7816bf/);
 });
+
+/** Creates a resource with an API that fails at this path. Returns the bodies of the earlier requests. */
+async function createUntil(failing: string, module: string, kind: string, wanted: object): Promise<any[]> {
+  const code = `
+import contextlib, cloud_apis, ${module}
+bodies = []
+class Api(cloud_apis.Api):
+    def request(self, method, path, json):
+        if path.endswith("${failing}"):
+            raise ConnectionError()
+        bodies.append(json)
+        return MagicMock(json=lambda: {key: {"id": 1, "availability_zone": None, **json[key]} for key in json})
+api = Api(None, "")
+with contextlib.suppress(ConnectionError):
+    ${module}.${kind}(MagicMock(compute=api, volume=api), None).create(json.loads('${JSON.stringify(wanted)}'))
+print(json.dumps(bodies))`;
+  return (await withStubs(["keystoneauth1.session"], code)) as any[];
+}
+
+test("Users cannot choose an encrypted volume type before it has its encryption", async () => {
+  const wanted = { name: "luks", backend: "ceph", description: "", encrypted: true, extra_specs: {} };
+  const [{ volume_type }, ...later] = await createUntil(
+    "/encryption",
+    "declared_volume_types",
+    "VolumeTypes",
+    wanted,
+  );
+  assert.equal(volume_type["os-volume-type-access:is_public"], false);
+  assert.deepEqual(later, []);
+});
+
+test("An aggregate whose creation was interrupted does not block the next run", async () => {
+  const wanted = { name: "rack", availability_zone: "az1", metadata: {} };
+  const [{ aggregate }] = await createUntil("/action", "declared_aggregates", "Aggregates", wanted);
+  const aggregates = [{ ...aggregate, availability_zone: null, hosts: [], metadata: {} }];
+  const steps = await plan("Aggregates", { rack: { availabilityZone: "az1", metadata: {} } }, { aggregates });
+  assert.deepEqual(steps.slice(0, 2), [`delete aggregate ${aggregate.name}`, "create aggregate rack"]);
+});
