@@ -57,8 +57,8 @@ test(
   { skip },
   async () => {
     assert.deepEqual(await deregister("keystone", "glance"), [
-      "delete service heat",
       "update user user-heat enabled",
+      "delete service heat",
       "delete service heat-cfn",
     ]);
   },

@@ -48,15 +48,15 @@ def main(region, namespace, user_domain, *deployed):
                 identity.delete("endpoint", endpoint)
                 log(f"deleted endpoint {service['type']} {endpoint['interface']} of {endpoint['region_id']}")
             continue
-        # Its endpoints go with it.
-        identity.delete("service", service)
-        log(f"deleted service {service['type']} {service['name']}")
         for owner in set(owners.values()):
             user = domain and identity.find("user", owner, domain_id=domain["id"])
             if user and user["enabled"]:
                 # Not deleted: Keystone would delete the trusts by which Heat's stacks and Blazar's leases work.
                 identity.update("user", user, enabled=False)
                 log(f"disabled user {owner}")
+        # Last, because a retry finds the user only through the endpoints, which are deleted with the service.
+        identity.delete("service", service)
+        log(f"deleted service {service['type']} {service['name']}")
 
 
 if __name__ == "__main__":
