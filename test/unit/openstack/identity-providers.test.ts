@@ -104,7 +104,7 @@ test("Apache reads clients' secrets as they are, whatever signs they have", () =
   const folder = mkdtempSync(join(tmpdir(), "genestack-apache-"));
   try {
     const script = `mkdir -p secrets/staff target bin
-      printf 'a "b\\\\c$\\n' > secrets/staff/clientSecret
+      printf 'a "b\\\\c$\\r\\n' > secrets/staff/clientSecret
       printf '#!/bin/sh\\n' > bin/apache2; chmod +x bin/apache2
       PATH=$PWD/bin:$PATH sh "$0" file secrets target`;
     const program = join(__dirname, "../../../components/openstack/keystone/scripts/apache.sh");

@@ -5,7 +5,7 @@ set -eu
 umask 077
 for folder in "$2"/*; do
   # In quotes, " and \ mean something to Apache.
-  secret=$(sed 's/["\\]/\\&/g' "$folder/clientSecret")
+  secret=$(sed 's/\r$//; s/["\\]/\\&/g' "$folder/clientSecret")
   printf 'OIDCClientSecret "%s"\nOIDCOAuthClientSecret "%s"\n' "$secret" "$secret" >"$3/$(basename "$folder").conf"
 done
 exec apache2 -DFOREGROUND -f "$1"
