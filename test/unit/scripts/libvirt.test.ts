@@ -70,6 +70,17 @@ test("of what a server says on its console the last MiB takes room", async () =>
   });
 });
 
+test("A console log that disappears while it is trimmed is no error", async () => {
+  for (const command of ["stat", "fallocate"]) {
+    const files = { "/var/lib/nova/instances/1/console.log": "x".repeat(2 ** 21) };
+    const script = `${command}() { rm "$log"; command ${command} "$@"; }; trim_consoles`;
+    await onNode(files, ["eval", script], ({ code, stderr }) => {
+      assert.match(stderr, new RegExp(`^${command}: .*console.log`));
+      assert.equal(code, 0);
+    });
+  }
+});
+
 test("a node with a libvirtd of its own is refused, whatever else begins like it", async () => {
   for (const name of ["libvirtd", "virtqemud"]) {
     const [code, said] = await checked({ ...good, "/proc/7/comm": `${name}\n` }, "qemu");

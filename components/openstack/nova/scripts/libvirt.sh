@@ -85,8 +85,9 @@ CONF
 trim_consoles() {
   for log in /var/lib/nova/instances/*/console.log; do
     [ -f "$log" ] || continue
-    old=$(($(stat --format=%s "$log") - 1048576))
-    [ "$old" -le 0 ] || fallocate --punch-hole --offset 0 --length "$old" "$log"
+    # The instance can be deleted at any moment, which must not end the caller's loop.
+    old=$(($(stat --format=%s "$log") - 1048576)) || continue
+    [ "$old" -le 0 ] || fallocate --punch-hole --offset 0 --length "$old" "$log" || continue
   done
 }
 
