@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { attempt, run } from "../../lib/run";
 import { defaultServices } from "../../settings/schema";
-import { kubectl, namespace, openstack } from "../support/cloud";
+import { openstack } from "../support/cloud";
 import { genestack, restart, takeBackup } from "../support/operator";
+import { nbctl } from "../support/ovn";
 
 after(async () => {
   await attempt("openstack", ["network", "delete", "before-backup"]);
@@ -23,8 +24,7 @@ test("A restore takes at most 1.5 times as long as restarting all services with 
 
   const restoring = await secondsOf(() => genestack("restore", backup, "--stack", "aio", "--yes"));
 
-  const nbctl = ["ovn-nbctl", "--no-leader-only", "--db=unix:/run/ovn/db.sock", "ls-list"];
-  const inOvn = await kubectl("exec", "-n", namespace, "ovn-nb-0", "--", ...nbctl);
+  const inOvn = await nbctl("ls-list");
   for (const networks of [JSON.stringify(await openstack("network", "list")), inOvn])
     assert.deepEqual([networks.includes(deleted.id), networks.includes(added.id)], [true, false]);
 

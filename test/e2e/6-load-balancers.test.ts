@@ -2,9 +2,10 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { run } from "../../lib/run";
 import { defaultServices } from "../../settings/schema";
-import { kubectl, namespace, up } from "../support/cloud";
+import { up } from "../support/cloud";
 import { as, createMember, deleteMember, type Member } from "../support/member";
 import { configure, genestack, skipCheckpoints, takeBackup } from "../support/operator";
+import { nbctl } from "../support/ovn";
 import { copyStackFiles } from "../support/stack-copy";
 import { answerFrom, balance, createWebServers, deleteWebServers } from "../support/web-servers";
 
@@ -45,11 +46,7 @@ test("It answers from one when the other is gone", async () => {
 const deleteLoadBalancer = () =>
   run("openstack", ["loadbalancer", "delete", "--cascade", "--wait", "web"], { env: lena.env, timeout: 300 });
 
-async function namesInOvn(): Promise<string> {
-  const nbctl = ["ovn-nbctl", "--no-leader-only", "--db=unix:/run/ovn/db.sock"];
-  const list = ["--bare", "--columns=name", "list", "Load_Balancer"];
-  return (await kubectl("exec", "-n", namespace, "ovn-nb-0", "--", ...nbctl, ...list)).trim();
-}
+const namesInOvn = async () => (await nbctl("--bare", "--columns=name", "list", "Load_Balancer")).trim();
 
 test("A restore brings it back, and deletes a newer load balancer from OVN", async () => {
   const { id } = await as(lena, "loadbalancer", "show", "web");
