@@ -29,7 +29,8 @@ class Host:
     def _services(self) -> list[Json]:
         if not self.cloud.has("compute"):
             return []
-        return self.cloud.compute.get("/os-services", binary="nova-compute")["services"]
+        services = self.cloud.compute.get("/os-services", binary="nova-compute")["services"]
+        return [require_complete(one) if one["host"] == self.name else one for one in services]
 
     def _agents(self) -> list[Json]:
         return self.cloud.network.get("/agents")["agents"] if self.cloud.has("network") else []
@@ -62,7 +63,7 @@ class Host:
 
     def read_instance(self, instance_id: str) -> Json | None:
         try:
-            return self.cloud.compute.get(f"/servers/{instance_id}")["server"]
+            return require_complete(self.cloud.compute.get(f"/servers/{instance_id}")["server"])
         except ApiError as error:
             if error.status == 404:
                 return None
@@ -140,6 +141,13 @@ class Host:
             "hasOtherHypervisor": any(record.get("status") == "enabled" for record in others),
             "hasOtherGateway": any(record.get("agent_type") == "OVN Controller Gateway agent" for record in others),
         }
+
+
+def require_complete(record: Json) -> Json:
+    """Nova answers with a partial service or instance when it cannot read the cell's database."""
+    if record["status"] == "UNKNOWN":
+        raise ApiError(503, "Nova cannot read its cell database; fix: check MariaDB and the log of nova-api")
+    return record
 
 
 def is_up(record: Json) -> bool:

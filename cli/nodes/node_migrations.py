@@ -41,6 +41,9 @@ def run_step(host: Host, instance: Json, timeout: int) -> None:
     # Nova refuses during a task, such as a snapshot. The next pass waits for it.
     if server[TASK]:
         return
+    # A resize or an operator has moved it since it was listed.
+    if step != "confirm" and server[HOST] != host.name:
+        return
     request = host.cloud.compute.post(f"{path}/action", REQUESTS[step]).headers["x-openstack-request-id"]
     server = settle(host, instance, timeout)
     if not server or (server[HOST] != host.name and server["status"] != "ERROR"):

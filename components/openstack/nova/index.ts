@@ -289,6 +289,8 @@ export function nova(args: NovaSurroundings) {
           // A node that was off starts the servers that ran on it.
           resume_guests_state_on_host_boot: true,
         },
+        // Otherwise a database error yields an empty list, from which a drain or Masakari concludes that a node has no instances.
+        api: { list_records_by_skipping_down_cells: false },
         conductor: { workers },
         scheduler: { workers, discover_hosts_in_cells_interval: 60 },
         ...(args.reservations ? { filter_scheduler: reservationFilters } : {}),

@@ -60,3 +60,21 @@ cloud.network.get = lambda _: {"agents": []}
 result = host.state()["staleMigrations"]`);
   assert.deepEqual(result, [{ id: "of-evacuated", instance: "evacuated", status: "running" }]);
 });
+
+test("A drain does not migrate an instance that has left the node since its listing", { skip }, async () => {
+  const result = await resultOf(`
+host.read_instance = lambda _: server("web", on="compute-8")
+node_migrations.run_step(host, server("web") | {"step": "live-migrate"}, 60)
+result = cloud.compute.post.called`);
+  assert.equal(result, false);
+});
+
+test("A partial instance record is reported as a database error", { skip }, async () => {
+  const result = await resultOf(`
+cloud.compute.get = lambda _: {"server": {"id": "web", "status": "UNKNOWN"}}
+try:
+    node_migrations.settle(host, {"id": "web", "step": "wait"}, 60)
+except node_host.ApiError as error:
+    result = str(error)`);
+  assert.match(result, /^Nova cannot read its cell database/);
+});
