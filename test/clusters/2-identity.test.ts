@@ -20,7 +20,7 @@ import type { SettingsInput } from "../../settings/schema";
 import { type ApiServer, startApiServer } from "../support/api-server";
 import { installedPulumi, startBareCluster } from "../support/bare-cluster";
 import { kubectl, make, startJob } from "../support/cloud";
-import { exportCommit, withOpenIngress } from "../support/released";
+import { exportCommit, withOpenNetwork } from "../support/released";
 import { plainProject } from "../support/sandbox";
 
 /* A stack belongs to one cluster. The tests follow one state, which the last release writes first. */
@@ -60,7 +60,7 @@ before(async () => {
     GENESTACK_OVERLAY: "",
   };
   await run("pulumi", ["stack", "init", "aio"], { cwd: old, env });
-  await withOpenIngress(() => succeeds(first, ["up", "--yes", "--skip-preview"], old));
+  await withOpenNetwork(() => succeeds(first, ["up", "--yes", "--skip-preview"], old));
 });
 
 after(async () => {

@@ -24,7 +24,7 @@ import {
   ssh,
 } from "../support/instances";
 import { genestack, skipCheckpoints, stackFile, storeSecret } from "../support/operator";
-import { exportCommit, withOpenIngress } from "../support/released";
+import { exportCommit, withOpenNetwork } from "../support/released";
 import { copyStackFiles } from "../support/stack-copy";
 
 /* The ten default services as the program of 96358fd deploys them, with today's images. 4-takeover.test.ts has 8a40adf. */
@@ -37,10 +37,14 @@ let backup: string;
 let original: object;
 
 const update = (cwd: string) =>
-  run("pulumi", ["up", "--yes", "--skip-preview", "--stack=aio", `--config-file=${stackFile}`], {
-    cwd,
-    timeout: 2400,
-  });
+  run(
+    "pulumi",
+    ["up", "--yes", "--skip-preview", "--suppress-outputs", "--stack=aio", `--config-file=${stackFile}`],
+    {
+      cwd,
+      timeout: 2400,
+    },
+  );
 
 async function deployOldCloud(): Promise<void> {
   const stack = { name: "aio", env: await prepareTools() };
@@ -49,7 +53,7 @@ async function deployOldCloud(): Promise<void> {
   await startEmptyCluster(settings, 1);
   // The stack file has its salt now.
   copyStackFiles();
-  await withOpenIngress(async () => {
+  await withOpenNetwork(async () => {
     await update(old);
     await trustCloud(stack.env);
     writeClouds(await stackOutputs(stack));

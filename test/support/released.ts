@@ -11,13 +11,16 @@ export async function exportCommit(commit: string, folder: string): Promise<void
   for (const made of ["node_modules", "charts/vendor"]) symlinkSync(join(project, made), join(folder, made));
 }
 
-/** The backup Job of 96358fd fails where NetworkPolicies are enforced. `work` creates the namespace. */
-export async function withOpenIngress(work: () => Promise<unknown>): Promise<void> {
+/**
+ * Jobs of 96358fd fail where NetworkPolicies are enforced: the backup cannot reach MariaDB, nor Nova's Jobs its API.
+ * `work` creates the namespace.
+ */
+export async function withOpenNetwork(work: () => Promise<unknown>): Promise<void> {
   const input = JSON.stringify({
     apiVersion: "networking.k8s.io/v1",
     kind: "NetworkPolicy",
     metadata: { name: "allow-all", namespace },
-    spec: { podSelector: {}, ingress: [{}] },
+    spec: { podSelector: {}, ingress: [{}], egress: [{}] },
   });
   await Promise.all([
     work(),
