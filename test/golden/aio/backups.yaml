@@ -317,7 +317,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-c81c2986d58d
+                      name: backup-direct-restore-programs-6586974cb3af
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -478,7 +478,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-672e9508000e
+                      name: backup-drill-programs-9556005ec21c
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -658,7 +658,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-6e10779a0e9b
+                      name: backup-before-programs-44636648ce5e
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -666,7 +666,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-bda0a9c30880
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-b0a424b4456e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -678,7 +678,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-bda0a9c30880
+  name: backup-before-b0a424b4456e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -828,7 +828,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-6e10779a0e9b
+                  name: backup-before-programs-44636648ce5e
         - emptyDir: {}
           name: work
 ---
@@ -924,7 +924,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-6e10779a0e9b
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-44636648ce5e
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -1546,8 +1546,10 @@ data:
     def expired(keep_points: int, keep_days: int) -> list[str]:
         folders = {file.split("/")[0] for file in backups().files()}
         manifests = backup_manifest.read_all()
-        own = [point for point, manifest in manifests.items() if backup_manifest.is_own(manifest)]
-        old = [point for point in own[:-keep_points] if is_older(point, keep_days)]
+        own = {point: manifest for point, manifest in manifests.items() if backup_manifest.is_own(manifest)}
+        # The current binary log is useless without its dump.
+        current = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED][-1:]
+        old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days) and point not in current]
         return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
 
 
@@ -2228,10 +2230,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-6e10779a0e9b
+  name: backup-before-programs-44636648ce5e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-c81c2986d58d
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-6586974cb3af
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -2881,8 +2883,10 @@ data:
     def expired(keep_points: int, keep_days: int) -> list[str]:
         folders = {file.split("/")[0] for file in backups().files()}
         manifests = backup_manifest.read_all()
-        own = [point for point, manifest in manifests.items() if backup_manifest.is_own(manifest)]
-        old = [point for point in own[:-keep_points] if is_older(point, keep_days)]
+        own = {point: manifest for point, manifest in manifests.items() if backup_manifest.is_own(manifest)}
+        # The current binary log is useless without its dump.
+        current = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED][-1:]
+        old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days) and point not in current]
         return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
 
 
@@ -3723,10 +3727,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-c81c2986d58d
+  name: backup-direct-restore-programs-6586974cb3af
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-672e9508000e
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-9556005ec21c
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4376,8 +4380,10 @@ data:
     def expired(keep_points: int, keep_days: int) -> list[str]:
         folders = {file.split("/")[0] for file in backups().files()}
         manifests = backup_manifest.read_all()
-        own = [point for point, manifest in manifests.items() if backup_manifest.is_own(manifest)]
-        old = [point for point in own[:-keep_points] if is_older(point, keep_days)]
+        own = {point: manifest for point, manifest in manifests.items() if backup_manifest.is_own(manifest)}
+        # The current binary log is useless without its dump.
+        current = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED][-1:]
+        old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days) and point not in current]
         return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
 
 
@@ -5213,7 +5219,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-672e9508000e
+  name: backup-drill-programs-9556005ec21c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4

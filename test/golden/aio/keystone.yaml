@@ -1473,7 +1473,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-ecb355b02a26
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-8681de8bd0d9
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1485,7 +1485,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-ecb355b02a26
+  name: keystone-deregister-8681de8bd0d9
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1667,7 +1667,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-deregister-programs-ef44cb6cc52c
+                  name: keystone-deregister-programs-709d8bd6abeb
         - emptyDir: {}
           name: state
 ---
@@ -2128,7 +2128,7 @@ metadata:
   name: keystone-conf-4e14a516fe5d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-ef44cb6cc52c
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-709d8bd6abeb
 apiVersion: v1
 data:
   administrator.py: |
@@ -2223,15 +2223,15 @@ data:
                     identity.delete("endpoint", endpoint)
                     log(f"deleted endpoint {service['type']} {endpoint['interface']} of {endpoint['region_id']}")
                 continue
-            # Its endpoints go with it.
-            identity.delete("service", service)
-            log(f"deleted service {service['type']} {service['name']}")
             for owner in set(owners.values()):
                 user = domain and identity.find("user", owner, domain_id=domain["id"])
                 if user and user["enabled"]:
                     # Not deleted: Keystone would delete the trusts by which Heat's stacks and Blazar's leases work.
                     identity.update("user", user, enabled=False)
                     log(f"disabled user {owner}")
+            # Last, because a retry finds the user only through the endpoints, which are deleted with the service.
+            identity.delete("service", service)
+            log(f"deleted service {service['type']} {service['name']}")
 
 
     if __name__ == "__main__":
@@ -2301,7 +2301,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-programs-ef44cb6cc52c
+  name: keystone-deregister-programs-709d8bd6abeb
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-fernet-setup-programs-f1d052aadaeb

@@ -819,7 +819,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-libvirt-programs-9374844c80e7
+                  name: nova-libvirt-programs-8dc48b38557b
         - hostPath:
             path: /var/lib/libvirt/etc/secrets
             type: DirectoryOrCreate
@@ -1117,7 +1117,7 @@ spec:
               - configMap:
                   name: nova-conf-b25b2c655bea
               - configMap:
-                  name: nova-api-conf-e3b0c44298fc
+                  name: nova-api-conf-ce5838ed5f2c
         - name: programs
           projected:
             sources:
@@ -1406,7 +1406,7 @@ spec:
               - configMap:
                   name: nova-conf-b25b2c655bea
               - configMap:
-                  name: nova-api-conf-e3b0c44298fc
+                  name: nova-api-conf-ce5838ed5f2c
         - name: programs
           projected:
             sources:
@@ -4695,10 +4695,12 @@ spec:
               - configMap:
                   name: nova-register-programs-931f1525d307
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-e3b0c44298fc
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-ce5838ed5f2c
 apiVersion: v1
 data:
-  nova-api.conf: ""
+  nova-api.conf: |
+    [api]
+    list_records_by_skipping_down_cells = false
 immutable: true
 kind: ConfigMap
 metadata:
@@ -4708,7 +4710,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-conf-e3b0c44298fc
+  name: nova-api-conf-ce5838ed5f2c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-6aa84cfeb14a
@@ -5618,7 +5620,7 @@ metadata:
   name: nova-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-9374844c80e7
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-8dc48b38557b
 apiVersion: v1
 data:
   libvirt-state.sh: |
@@ -5726,8 +5728,9 @@ data:
     trim_consoles() {
       for log in /var/lib/nova/instances/*/console.log; do
         [ -f "$log" ] || continue
-        old=$(($(stat --format=%s "$log") - 1048576))
-        [ "$old" -le 0 ] || fallocate --punch-hole --offset 0 --length "$old" "$log"
+        # The instance can be deleted at any moment, which must not end the caller's loop.
+        old=$(($(stat --format=%s "$log") - 1048576)) || continue
+        [ "$old" -le 0 ] || fallocate --punch-hole --offset 0 --length "$old" "$log" || continue
       done
     }
 
@@ -5812,7 +5815,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-libvirt-programs-9374844c80e7
+  name: nova-libvirt-programs-8dc48b38557b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2

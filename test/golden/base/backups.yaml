@@ -319,7 +319,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-c81c2986d58d
+                      name: backup-direct-restore-programs-6586974cb3af
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -480,7 +480,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-672e9508000e
+                      name: backup-drill-programs-9556005ec21c
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -660,7 +660,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-6e10779a0e9b
+                      name: backup-before-programs-44636648ce5e
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -668,7 +668,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-3b119f2e93b6
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-cb3cb5ce87a4
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -680,7 +680,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-3b119f2e93b6
+  name: backup-before-cb3cb5ce87a4
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -830,7 +830,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-6e10779a0e9b
+                  name: backup-before-programs-44636648ce5e
         - emptyDir: {}
           name: work
 ---
@@ -926,7 +926,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-6e10779a0e9b
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-44636648ce5e
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -1548,8 +1548,10 @@ data:
     def expired(keep_points: int, keep_days: int) -> list[str]:
         folders = {file.split("/")[0] for file in backups().files()}
         manifests = backup_manifest.read_all()
-        own = [point for point, manifest in manifests.items() if backup_manifest.is_own(manifest)]
-        old = [point for point in own[:-keep_points] if is_older(point, keep_days)]
+        own = {point: manifest for point, manifest in manifests.items() if backup_manifest.is_own(manifest)}
+        # The current binary log is useless without its dump.
+        current = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED][-1:]
+        old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days) and point not in current]
         return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
 
 
@@ -2230,10 +2232,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-6e10779a0e9b
+  name: backup-before-programs-44636648ce5e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-c81c2986d58d
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-6586974cb3af
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -2883,8 +2885,10 @@ data:
     def expired(keep_points: int, keep_days: int) -> list[str]:
         folders = {file.split("/")[0] for file in backups().files()}
         manifests = backup_manifest.read_all()
-        own = [point for point, manifest in manifests.items() if backup_manifest.is_own(manifest)]
-        old = [point for point in own[:-keep_points] if is_older(point, keep_days)]
+        own = {point: manifest for point, manifest in manifests.items() if backup_manifest.is_own(manifest)}
+        # The current binary log is useless without its dump.
+        current = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED][-1:]
+        old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days) and point not in current]
         return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
 
 
@@ -3725,10 +3729,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-c81c2986d58d
+  name: backup-direct-restore-programs-6586974cb3af
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-672e9508000e
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-9556005ec21c
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4378,8 +4382,10 @@ data:
     def expired(keep_points: int, keep_days: int) -> list[str]:
         folders = {file.split("/")[0] for file in backups().files()}
         manifests = backup_manifest.read_all()
-        own = [point for point, manifest in manifests.items() if backup_manifest.is_own(manifest)]
-        old = [point for point in own[:-keep_points] if is_older(point, keep_days)]
+        own = {point: manifest for point, manifest in manifests.items() if backup_manifest.is_own(manifest)}
+        # The current binary log is useless without its dump.
+        current = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED][-1:]
+        old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days) and point not in current]
         return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
 
 
@@ -5215,7 +5221,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-672e9508000e
+  name: backup-drill-programs-9556005ec21c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa

@@ -893,7 +893,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-libvirt-programs-7640a4d2234d
+                  name: nova-libvirt-programs-788bb795e883
         - hostPath:
             path: /var/lib/libvirt/etc/secrets
             type: DirectoryOrCreate
@@ -1191,7 +1191,7 @@ spec:
               - configMap:
                   name: nova-conf-93d5c00c3d13
               - configMap:
-                  name: nova-api-conf-e3b0c44298fc
+                  name: nova-api-conf-ce5838ed5f2c
         - name: programs
           projected:
             sources:
@@ -1480,7 +1480,7 @@ spec:
               - configMap:
                   name: nova-conf-93d5c00c3d13
               - configMap:
-                  name: nova-api-conf-e3b0c44298fc
+                  name: nova-api-conf-ce5838ed5f2c
         - name: programs
           projected:
             sources:
@@ -4779,10 +4779,12 @@ spec:
               - configMap:
                   name: nova-register-programs-bd9f94932b62
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-e3b0c44298fc
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-ce5838ed5f2c
 apiVersion: v1
 data:
-  nova-api.conf: ""
+  nova-api.conf: |
+    [api]
+    list_records_by_skipping_down_cells = false
 immutable: true
 kind: ConfigMap
 metadata:
@@ -4792,7 +4794,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-conf-e3b0c44298fc
+  name: nova-api-conf-ce5838ed5f2c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-6aa84cfeb14a
@@ -5881,7 +5883,7 @@ metadata:
   name: nova-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-7640a4d2234d
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-788bb795e883
 apiVersion: v1
 data:
   libvirt-state.sh: |
@@ -5989,8 +5991,9 @@ data:
     trim_consoles() {
       for log in /var/lib/nova/instances/*/console.log; do
         [ -f "$log" ] || continue
-        old=$(($(stat --format=%s "$log") - 1048576))
-        [ "$old" -le 0 ] || fallocate --punch-hole --offset 0 --length "$old" "$log"
+        # The instance can be deleted at any moment, which must not end the caller's loop.
+        old=$(($(stat --format=%s "$log") - 1048576)) || continue
+        [ "$old" -le 0 ] || fallocate --punch-hole --offset 0 --length "$old" "$log" || continue
       done
     }
 
@@ -6087,7 +6090,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-libvirt-programs-7640a4d2234d
+  name: nova-libvirt-programs-788bb795e883
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2
