@@ -36,6 +36,11 @@ async function repair({ fails = false } = {}): Promise<void> {
   });
 }
 
+async function loseVolume(): Promise<void> {
+  await kubectl("delete", "-n", namespace, `pvc/data-${pod}`, `pod/${pod}`);
+  await eventually("OVN has a new database", 300, async () => !(await nbctl("ls-list")).includes(network));
+}
+
 before(async () => {
   await setSuspended(true);
   await eventually("no scheduled repair is running", 300, async () => {
@@ -71,9 +76,17 @@ test("A repair that was interrupted after the networks is completed, once", asyn
   await assert.doesNotReject(repair({ fails: true }));
 });
 
+test("Two repairs at the same time succeed, and create each row once", async () => {
+  await loseVolume();
+
+  await Promise.all([repair(), repair()]);
+
+  assert.deepEqual(await contents(), original);
+  assert.doesNotMatch(await nbctl("get", "NB_Global", ".", "external_ids"), /sync-lock/);
+});
+
 test("The northbound database is rebuilt after the loss of its volume, and Neutron uses it", async () => {
-  await kubectl("delete", "-n", namespace, `pvc/data-${pod}`, `pod/${pod}`);
-  await eventually("OVN has a new database", 300, async () => !(await nbctl("ls-list")).includes(network));
+  await loseVolume();
 
   await repair();
 

@@ -67,7 +67,11 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
   };
 }
 
-const syncCommand = [`${environment}/bin/neutron-ovn-db-sync-util`, ...withFiles];
+const syncCommand = [
+  ...pythonCommand("ovn_lock.py", ovnIdentity.file),
+  `${environment}/bin/neutron-ovn-db-sync-util`,
+  ...withFiles,
+];
 
 /** A pod whose script decides whether to run the sync in repair mode. */
 const syncPod = (args: NeutronSurroundings, script: string, ...words: string[]): Pod => ({

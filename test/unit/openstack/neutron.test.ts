@@ -149,5 +149,8 @@ test("until 2025.1 neutron-server runs through the launcher that reads chunked b
 
 test("the sync after a restore is told which restore it is for", () => {
   const { command } = valuesOf({ backups: { restoreOf: () => "point" } }).jobs!["ovn-sync"]!;
-  assert.match(command.join(" "), /ovn_sync\.py \S+identity\.pem point \S+neutron-ovn-db-sync-util /);
+  assert.match(
+    command.join(" "),
+    /ovn_sync\.py \S+identity\.pem point \S+ \S+ovn_lock\.py \S+ \S+neutron-ovn-db-sync-util /,
+  );
 });

@@ -19,8 +19,20 @@ def get_external_id(identity: str, key: str) -> str | None:
 
 def set_external_id(identity: str, key: str, value: str | None) -> None:
     """None removes the key."""
-    pairs = [] if value is None else [[key, value]]
-    mutations = [["external_ids", "delete", ["set", [key]]], ["external_ids", "insert", ["map", pairs]]]
+    mutate_external_ids(identity, ["set", [key]], map_of(key, value))
+
+
+def swap_external_id(identity: str, key: str, old: str | None, new: str | None) -> None:
+    """Changes nothing if the key has a value other than `old`: https://www.rfc-editor.org/rfc/rfc7047#section-5.1"""
+    mutate_external_ids(identity, map_of(key, old), map_of(key, new))
+
+
+def map_of(key: str, value: str | None) -> list:
+    return ["map", [] if value is None else [[key, value]]]
+
+
+def mutate_external_ids(identity: str, deleted: list, inserted: list) -> None:
+    mutations = [["external_ids", "delete", deleted], ["external_ids", "insert", inserted]]
     transact(identity, {"op": "mutate", **GLOBAL_ROW, "mutations": mutations})
 
 

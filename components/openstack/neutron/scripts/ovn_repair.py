@@ -16,6 +16,7 @@ import sys
 import time
 
 import northbound
+import ovn_lock
 import sqlalchemy
 
 # Seconds after which a network that was just being made or deleted is in both databases, or in neither.
@@ -40,6 +41,8 @@ def main(identity: str, *command: str) -> None:
     lost = in_neutron() - in_ovn(identity)
     if lost:
         time.sleep(SETTLED)
+        # A restore may be bringing them back.
+        ovn_lock.wait_until_free(identity)
         lost &= in_neutron() - in_ovn(identity)
     if lost:
         print(f"OVN has lost {len(lost)} networks that Neutron has: {' '.join(command)}", flush=True)
