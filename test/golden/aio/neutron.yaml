@@ -518,6 +518,9 @@ spec:
                 - /var/lib/openstack/bin/python
                 - /programs/ovn_repair.py
                 - /etc/ovn-tls/identity.pem
+                - /var/lib/openstack/bin/python
+                - /programs/ovn_lock.py
+                - /etc/ovn-tls/identity.pem
                 - /var/lib/openstack/bin/neutron-ovn-db-sync-util
                 - --config-file=/etc/neutron/neutron.conf
                 - --config-file=/etc/neutron/ml2_conf.ini
@@ -728,7 +731,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: neutron-ovn-repair-programs-9d6de642f5bf
+                      name: neutron-ovn-repair-programs-e4ac9d0e1f56
             - emptyDir: {}
               name: state
   schedule: 2-59/5 * * * *
@@ -1722,7 +1725,7 @@ metadata:
   name: neutron-ovn-metadata-agent-ini-1eac7d869711
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-9d6de642f5bf
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-e4ac9d0e1f56
 apiVersion: v1
 data:
   northbound.py: |
@@ -1747,8 +1750,20 @@ data:
 
     def set_external_id(identity: str, key: str, value: str | None) -> None:
         """None removes the key."""
-        pairs = [] if value is None else [[key, value]]
-        mutations = [["external_ids", "delete", ["set", [key]]], ["external_ids", "insert", ["map", pairs]]]
+        mutate_external_ids(identity, ["set", [key]], map_of(key, value))
+
+
+    def swap_external_id(identity: str, key: str, old: str | None, new: str | None) -> None:
+        """Changes nothing if the key has a value other than `old`: https://www.rfc-editor.org/rfc/rfc7047#section-5.1"""
+        mutate_external_ids(identity, map_of(key, old), map_of(key, new))
+
+
+    def map_of(key: str, value: str | None) -> list:
+        return ["map", [] if value is None else [[key, value]]]
+
+
+    def mutate_external_ids(identity: str, deleted: list, inserted: list) -> None:
+        mutations = [["external_ids", "delete", deleted], ["external_ids", "insert", inserted]]
         transact(identity, {"op": "mutate", **GLOBAL_ROW, "mutations": mutations})
 
 
@@ -1826,6 +1841,60 @@ data:
       export "$variable=$found"
     done
     exec "$@"
+  ovn_lock.py: |
+    """Runs one OVN sync at a time. A restore and the scheduled repair would otherwise create and delete the same rows.
+
+    The lock is a lease in the northbound database, because OVSDB's own locks do not span the replicas.
+
+    Usage: ovn_lock.py IDENTITY COMMAND...    IDENTITY: key and certificate for OVN's databases
+    """
+
+    import subprocess
+    import sys
+    import time
+    import uuid
+
+    import northbound
+
+    KEY = "genestack:sync-lock"
+    POLL_SECONDS = 2
+    RENEWAL_SECONDS = 20
+    # Above a renewal that times out on two replicas. Measured by the waiter, so the nodes' clocks need not agree.
+    EXPIRY_SECONDS = 120
+
+
+    def wait_until_free(identity: str) -> None:
+        """Removes a lease that is no longer renewed."""
+        known, expiry = None, 0.0
+        while lease := northbound.get_external_id(identity, KEY):
+            if lease != known:
+                print("Waiting for another OVN sync", flush=True)
+                known, expiry = lease, time.monotonic() + EXPIRY_SECONDS
+            elif time.monotonic() > expiry:
+                northbound.swap_external_id(identity, KEY, lease, None)
+            time.sleep(POLL_SECONDS)
+
+
+    def main(identity: str, *command: str) -> int:
+        lease = uuid.uuid4().hex
+        while northbound.get_external_id(identity, KEY) != lease:
+            wait_until_free(identity)
+            northbound.swap_external_id(identity, KEY, None, lease)
+        sync = subprocess.Popen(command)
+        try:
+            while True:
+                try:
+                    return sync.wait(RENEWAL_SECONDS)
+                except subprocess.TimeoutExpired:
+                    previous, lease = lease, uuid.uuid4().hex
+                    northbound.swap_external_id(identity, KEY, previous, lease)
+        finally:
+            sync.kill()
+            northbound.swap_external_id(identity, KEY, lease, None)
+
+
+    if __name__ == "__main__":
+        sys.exit(main(*sys.argv[1:]))
   ovn_repair.py: |
     """Brings back in OVN what Neutron has, once the northbound database has lost it, for example with its volume.
 
@@ -1845,6 +1914,7 @@ data:
     import time
 
     import northbound
+    import ovn_lock
     import sqlalchemy
 
     # Seconds after which a network that was just being made or deleted is in both databases, or in neither.
@@ -1869,6 +1939,8 @@ data:
         lost = in_neutron() - in_ovn(identity)
         if lost:
             time.sleep(SETTLED)
+            # A restore may be bringing them back.
+            ovn_lock.wait_until_free(identity)
             lost &= in_neutron() - in_ovn(identity)
         if lost:
             print(f"OVN has lost {len(lost)} networks that Neutron has: {' '.join(command)}", flush=True)
@@ -1895,7 +1967,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-ovn-repair-programs-9d6de642f5bf
+  name: neutron-ovn-repair-programs-e4ac9d0e1f56
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-5d31cb2d3e96
