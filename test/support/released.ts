@@ -12,8 +12,8 @@ export async function exportCommit(commit: string, folder: string): Promise<void
 }
 
 /**
- * Jobs of 96358fd fail where NetworkPolicies are enforced: the backup cannot reach MariaDB, nor Nova's Jobs its API.
- * `work` creates the namespace.
+ * Jobs of 96358fd fail where NetworkPolicies are enforced: the backup cannot reach MariaDB, and Nova's Jobs cannot reach
+ * nova-api. `work` creates the namespace.
  */
 export async function withOpenNetwork(work: () => Promise<unknown>): Promise<void> {
   const input = JSON.stringify({
