@@ -2,7 +2,9 @@ import * as pulumi from "@pulumi/pulumi";
 import { UserError } from "../../lib/error";
 import type { KubeObject } from "../chart";
 import { describe, groupOf } from "../chart/object";
-import { bytesOf } from "./resources";
+import { bytesOf, splitImage } from "./resources";
+
+const ALLOW_DOWNGRADE = "genestack.io/allow-downgrade";
 
 /** A change that no server or volume can follow once it is there. */
 interface Impossible {
@@ -19,6 +21,8 @@ export type FixedVolumes = Record<string, string>;
 interface Kind {
   /** What is impossible between the specification that was applied last and the next one. */
   changes?: (before: Spec, after: Spec, name: string) => Impossible[];
+  /** The settings key whose patches can change `spec.image`, where an older release series cannot read the data. */
+  imageSettings?: string;
   volumes?: {
     /** Size of each volume. */
     size: (spec: Spec) => string;
@@ -41,6 +45,7 @@ const kinds: Record<string, Kind> = {
       ...oneOrSeveral(before.replicas, after.replicas),
       ...otherClass(before.storage?.storageClassName, after.storage?.storageClassName),
     ],
+    imageSettings: "genestack:database",
     volumes: { size: ({ storage }) => storage?.size, claim: (name) => `storage-${name}-0` },
   },
   "rabbitmq.com/RabbitmqCluster": {
@@ -48,6 +53,7 @@ const kinds: Record<string, Kind> = {
       ...fewerBrokers(before.replicas, after.replicas),
       ...otherClass(before.persistence?.storageClassName, after.persistence?.storageClassName),
     ],
+    imageSettings: "genestack:queue",
     volumes: {
       size: ({ persistence }) => persistence?.storage,
       claim: (name) => `persistence-${name}-server-0`,
@@ -123,12 +129,31 @@ function smallerOvnCluster(before: number, after: number): Impossible[] {
   ];
 }
 
+/** MAJOR.MINOR of an image's tag. Tags such as `latest` or `2025.1` name no series of the server. */
+const seriesOf = (image = ""): string | undefined => /^\d{1,2}\.\d+/.exec(splitImage(image).tag)?.[0];
+
+function downgrade(before: KubeObject, after: KubeObject, settings: string): Impossible[] {
+  const [from, to] = [before, after].map(({ spec }) => seriesOf(spec.image));
+  if (!from || !to || to.localeCompare(from, "en", { numeric: true }) >= 0) return [];
+  if (after.metadata.annotations?.[ALLOW_DOWNGRADE] === "true") return [];
+  return [
+    {
+      change: `cannot downgrade from ${from} to ${to}`,
+      why: "an older release series may not start on the data of a newer one",
+      remedy:
+        `keep spec.image at ${before.spec.image} in ${settings}.patches. ` +
+        `If ${from} never started, patch in the annotation ${ALLOW_DOWNGRADE}: "true" for one update`,
+    },
+  ];
+}
+
 /** Refuses an object that the one which is there cannot become. */
 export function checkChange(before: KubeObject, after: KubeObject, fixed: FixedVolumes = {}): void {
-  const { changes, volumes } = kinds[kindOf(after)] ?? {};
+  const { changes, imageSettings, volumes } = kinds[kindOf(after)] ?? {};
   const { name } = after.metadata;
   const found = [
     ...(changes?.(before.spec, after.spec, name) ?? []),
+    ...(imageSettings ? downgrade(before, after, imageSettings) : []),
     ...(volumes
       ? otherSize(volumes.size(before.spec), volumes.size(after.spec), fixed[volumes.claim(name)])
       : []),

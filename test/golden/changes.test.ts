@@ -15,7 +15,7 @@ function state(stack: string) {
     apiVersion: "k8s.mariadb.com/v1alpha1",
     kind: "MariaDB",
     metadata: { name: "database", namespace: "openstack" },
-    spec: { replicas: 1, storage: { size: "5Gi" } },
+    spec: { image: "mariadb:99.1", replicas: 1, storage: { size: "5Gi" } },
   };
   const id = "00000000-0000-4000-8000-000000000000";
   const resources = [
@@ -56,5 +56,6 @@ test("A change that the database cannot follow is refused by the preview, which 
       /cannot change from one MariaDB node to 3 MariaDB nodes: .*\n +fix: set genestack:database\.replicas to 1/,
     );
     assert.match(said, /cannot resize volumes from 5Gi to 1Gi: .*\n +fix: set the size to 5Gi or more/);
+    assert.match(said, /cannot downgrade from 99\.1 to .*\n +fix: keep spec\.image at mariadb:99\.1/);
   });
 });

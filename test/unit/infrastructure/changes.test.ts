@@ -147,3 +147,30 @@ test("the engine asks before it changes such an object, and in previews too", as
   assert.equal(onDryRun, true);
   assert.deepEqual(bound, { cloud: [], part: [], database: [name], service: [], claim: [name] });
 });
+
+const withImage = (server: KubeObject, image: string) => ({ ...server, spec: { ...server.spec, image } });
+
+for (const [server, from, to, message] of [
+  [
+    database(3),
+    "mariadb:12.3.2",
+    "mariadb:11.8.6",
+    /12\.3 to 11\.8.*mariadb:12\.3\.2 in genestack:database/s,
+  ],
+  [database(1), "example.org:5000/mariadb:10.11@sha256:12", "mariadb:10.6", /10\.11 to 10\.6/],
+  [queue(3), "rabbitmq:4.1-management", "rabbitmq:4.0.9-management", /4\.1 to 4\.0.*genestack:queue/s],
+] as const)
+  test(`${to} can be upgraded to ${from}, and downgraded only with the annotation`, () => {
+    const [newer, older] = [withImage(server, from), withImage(server, to)];
+    assert.doesNotThrow(() => checkChange(older, newer));
+    assert.throws(() => checkChange(newer, older), message);
+    const metadata = { ...older.metadata, annotations: { "genestack.io/allow-downgrade": "true" } };
+    assert.doesNotThrow(() => checkChange(newer, { ...older, metadata }));
+  });
+
+for (const from of ["mariadb:11.8.6", "mariadb:latest", "mariadb@sha256:12", "mariadb-server:2025.1"])
+  test(`${from} to mariadb:11.8 is no downgrade`, () => {
+    assert.doesNotThrow(() =>
+      checkChange(withImage(database(1), from), withImage(database(1), "mariadb:11.8")),
+    );
+  });
