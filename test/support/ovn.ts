@@ -1,7 +1,12 @@
 import { kubectl, namespace } from "./cloud";
 
-const command = ["ovn-nbctl", "--no-leader-only", "--db=unix:/run/ovn/db.sock"];
+const options = ["--no-leader-only", "--db=unix:/run/ovn/db.sock"];
 
-/** Runs ovn-nbctl on the first replica of the northbound database. */
-export const nbctl = (...args: string[]) =>
-  kubectl("exec", "-n", namespace, "ovn-nb-0", "--", ...command, ...args);
+/** Runs the database's CLI on its first replica. */
+const client =
+  (database: "nb" | "sb") =>
+  (...args: string[]) =>
+    kubectl("exec", "-n", namespace, `ovn-${database}-0`, "--", `ovn-${database}ctl`, ...options, ...args);
+
+export const nbctl = client("nb");
+export const sbctl = client("sb");

@@ -36,6 +36,7 @@ export function ovnValues(args: Args): ServiceValues {
       "create-node-ca": nodeCaJob({ service: "ovn", namespace, image: images.openstack }),
     }),
     identity: { ...identity, image: images.openstack },
+    init: awaitConnections(initSouthbound(args), [ovnTarget(args.southbound)]),
     schema: awaitConnections(schema(args), [args.northbound, args.southbound].map(ovnTarget)),
   };
   const pods: PodValues[] = [...Object.values(workloads), ...Object.values(jobs)];
@@ -151,11 +152,23 @@ function northd({ northbound, southbound, servers }: Args): WorkloadValues {
   };
 }
 
-function schema({ northbound, southbound }: Args): PodValues {
+/** Creates the SB_Global row, without which ovn-controller 25.03 segfaults. northd would, but starts later. */
+function initSouthbound({ southbound }: Args): PodValues {
+  return {
+    command: ["sh", "/programs/ovn-addresses.sh", "ovn-sbctl", ...tls, "--timeout=60", "init"],
+    env: [{ name: "OVN_SB_DB", value: southbound }],
+    dependsOn: ["StatefulSet/sb"],
+    volumes: { identity: identityVolume, programs: programs("ovn-addresses.sh") },
+  };
+}
+
+function schema({ northbound, southbound, gateways }: Args): PodValues {
+  // OVN's upgrade order: a controller works with an older schema and northd, but not with newer ones.
+  const controllers = ["DaemonSet/controller", ...(gateways ? ["DaemonSet/gateway"] : [])];
   return {
     command: ["sh", "/programs/ovn-addresses.sh", "sh", "/programs/ovn-schema.sh"],
     env: clientEnvironment(northbound, southbound),
-    dependsOn: ["StatefulSet/nb", "StatefulSet/sb"],
+    dependsOn: ["StatefulSet/nb", "StatefulSet/sb", ...controllers],
     volumes: { identity: identityVolume, programs: programs("ovn-addresses.sh", "ovn-schema.sh") },
   };
 }
@@ -281,7 +294,7 @@ function controller({ southbound, ...args }: Args, role: "gateway" | "host"): Wo
       ready: ["sh", "-c", `test "$(${control(socket, "connection-status").join(" ")})" = connected`],
       alive: control(socket, "version"),
     },
-    dependsOn: ["DaemonSet/vswitchd", "Job/schema"],
+    dependsOn: ["DaemonSet/vswitchd", "Job/init"],
     volumes: {
       ...{ identity: identityVolume, openvswitch, run },
       programs: programs("own-openvswitch.sh", "ovn-addresses.sh", "ovn-chassis.sh", "node-address.sh"),

@@ -713,7 +713,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-sync-1485f417bd01
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-sync-4ad9eecfd6c2
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -725,7 +725,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-db-sync-1485f417bd01
+  name: glance-db-sync-4ad9eecfd6c2
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -925,7 +925,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-db-sh-c823e362af28
+                  name: glance-db-sh-cff34fe6313a
         - emptyDir: {}
           name: state
 ---
@@ -1535,7 +1535,7 @@ metadata:
   name: glance-api-programs-7900212222dd
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-db-sh-c823e362af28
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-db-sh-cff34fe6313a
 apiVersion: v1
 data:
   glance_db.sh: |
@@ -1545,7 +1545,9 @@ data:
     # New tables are made at once: step by step they would get triggers, which a server with a binary log refuses.
     set -eu
     manage=/var/lib/openstack/bin/glance-manage
-    case $($manage db_version) in
+    # An assignment, so that a failure ends the script: db_sync would contract the schema under the old pods.
+    version=$($manage db_version)
+    case $version in
     *expand* | *contract*)
       $manage db_expand
       $manage db_migrate
@@ -1561,7 +1563,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-db-sh-c823e362af28
+  name: glance-db-sh-cff34fe6313a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-job-config

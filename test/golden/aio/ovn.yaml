@@ -228,7 +228,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-controller-programs-c8bc16b0b8b2
+                  name: ovn-controller-programs-bd1e37fbb81b
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -1129,6 +1129,164 @@ spec:
               - configMap:
                   name: ovn-identity-programs-f1d052aadaeb
 ---
+# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-init-d010652e91aa
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: init
+    app.kubernetes.io/instance: ovn
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: ovn
+    app.kubernetes.io/part-of: genestack
+  name: ovn-init-d010652e91aa
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: init
+        app.kubernetes.io/instance: ovn
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: ovn
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - /programs/ovn-addresses.sh
+            - ovn-sbctl
+            - --private-key=/etc/ovn-tls/identity.pem
+            - --certificate=/etc/ovn-tls/identity.pem
+            - --ca-cert=/etc/ovn-tls/identity.pem
+            - --timeout=60
+            - init
+          env:
+            - name: OVN_SB_DB
+              value: ssl:ovn-sb-0.openstack.svc:6642
+          image: genestack.local/ovn:25.03
+          imagePullPolicy: IfNotPresent
+          name: init
+          resources:
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/ovn-tls
+              name: identity
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - ovn-sb-0.openstack.svc:6642
+          env:
+            - name: OVN_SB_DB
+              value: ssl:ovn-sb-0.openstack.svc:6642
+          image: genestack.local/ovn:25.03
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/ovn-tls
+              name: identity
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+      priorityClassName: openstack-infrastructure
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: ovn
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: identity
+          secret:
+            defaultMode: 288
+            secretName: ovn-tls
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: ovn-addresses-sh-bda12776290f
+---
 # kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-schema-274d978a2b4d
 apiVersion: batch/v1
 kind: Job
@@ -1338,7 +1496,7 @@ metadata:
   name: ovn-addresses-sh-bda12776290f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-c8bc16b0b8b2
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-bd1e37fbb81b
 apiVersion: v1
 data:
   node-address.sh: |
@@ -1433,10 +1591,6 @@ data:
     identify ovn-encap-type "$tunnel"
     identify ovn-encap-ip "$endpoint"
     identify ovn-bridge-datapath-type "$datapath"
-    # While OVN is updated, flows of a northd that is newer than this controller wait until it is as new, and the node goes on with
-    # those that it has. One that has none takes them all: where its image is not quite northd's, it would wait for ever.
-    flows=$(ovs-ofctl --timeout=10 dump-aggregate unix:/run/openvswitch/br-int.mgmt 2>/dev/null | sed 's/.*flow_count=//')
-    identify ovn-match-northd-version "$([ "${flows:-0}" -gt 1 ] && echo true || echo false)"
     # A controller that starts leaves the flows of the one before for this many milliseconds, while it learns its own.
     identify ovn-ofctrl-wait-before-clear 8000
 
@@ -1464,6 +1618,26 @@ data:
     # The mark of `genestack node drain` lasts through restarts and reboots.
     drained=$(vsctl --if-exists get Open_vSwitch . external-ids:genestack-drained)
     if [ "$role" = gateway ] && [ -z "$drained" ]; then identify ovn-cms-options enable-chassis-as-gw; else forget ovn-cms-options; fi
+
+    # Whether a controller of release $2 works with northd of release $1, both as YYMM. LTS releases appear in March of even years:
+    # https://docs.ovn.org/en/latest/intro/install/ovn-upgrades.html#rolling-upgrade
+    is_rolling_upgrade() {
+      lts=$(($1 - $1 % 200 + 3))
+      next_lts=$((lts + 200))
+      [ "$2" = "$1" ] || [ "$2" = "$next_lts" ] || { [ "$1" = "$lts" ] && [ "$2" -gt "$lts" ] && [ "$2" -lt "$next_lts" ]; }
+    }
+
+    # After any other change of release, a pinned controller keeps the node's flows until northd has exactly its version. Pinning
+    # in general would freeze a node whose image is another patch release, and leave a rebooted node without flows.
+    release=$(ovn-controller --version | sed -n '1s/^ovn-controller \([0-9]*\)\.\([0-9]*\).*/\1\2/p')
+    previous=$(vsctl --if-exists get Open_vSwitch . external-ids:genestack-ovn-release)
+    previous=$(echo "${previous:-$release}" | tr -d '"')
+    flows=$(ovs-ofctl --timeout=10 dump-aggregate unix:/run/openvswitch/br-int.mgmt 2>/dev/null | sed 's/.*flow_count=//')
+    pinned=false
+    [ "${flows:-0}" -le 1 ] || is_rolling_upgrade "$previous" "$release" || pinned=true
+    identify ovn-match-northd-version $pinned
+    # Last, so that a retry of this script decides the same.
+    identify genestack-ovn-release "$release"
   own-openvswitch.sh: |
     #!/bin/sh
     # Waits until the node's Open vSwitch is this cloud's own, and fails if it is not:
@@ -1503,7 +1677,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-controller-programs-c8bc16b0b8b2
+  name: ovn-controller-programs-bd1e37fbb81b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-7d2af90894c3
@@ -2338,13 +2512,14 @@ metadata:
   name: ovn-jobs
   namespace: openstack
 spec:
-  minAvailable: 2
+  minAvailable: 3
   selector:
     matchExpressions:
       - key: app.kubernetes.io/component
         operator: In
         values:
           - identity
+          - init
           - schema
     matchLabels:
       app.kubernetes.io/instance: ovn

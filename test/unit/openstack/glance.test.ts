@@ -132,6 +132,13 @@ test("new tables are made at once, and those of a former release step by step", 
     assert.deepEqual(run(version), ["db_expand", "db_migrate"]);
 });
 
+test("nothing is migrated if the schema version cannot be read", () => {
+  const program = valuesOf("ReadWriteMany").files["glance_db.sh"]!;
+  const stub = 'stub() { [ "$1" != db_version ] && echo "$1"; }\n';
+  const text = stub + program.replace("/var/lib/openstack/bin/glance-manage", "stub");
+  assert.throws(() => execFileSync("sh", ["-c", text], { encoding: "utf8" }), { status: 1, stdout: "" });
+});
+
 test("tables come before the names of properties that lie in them", () => {
   const { dependsOn, command } = valuesOf("ReadWriteOnce").jobs!.metadefs!;
   assert.deepEqual(dependsOn, ["Job/db-sync"]);

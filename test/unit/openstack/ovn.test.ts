@@ -39,7 +39,14 @@ test("whoever has OVN's key may speak to its databases, and it is made before th
   const has = ([, { volumes = {} }]: [string, PodValues]) =>
     Object.values(volumes).some(({ secret }) => secret);
   const holders = Object.entries({ ...workloads, ...jobs }).filter(has);
-  assert.deepEqual(holders.map(([name]) => name).sort(), ["controller", "nb", "northd", "sb", "schema"]);
+  assert.deepEqual(holders.map(([name]) => name).sort(), [
+    "controller",
+    "init",
+    "nb",
+    "northd",
+    "sb",
+    "schema",
+  ]);
   for (const name of ["nb", "sb"]) assert.deepEqual(workloads[name]!.dependsOn, ["Job/identity"], name);
   assert.deepEqual(
     jobs!.identity!.rules!.map(({ resourceNames, verbs }) => [resourceNames, verbs]),
@@ -52,11 +59,19 @@ test("one northd is enough for one server, and several have one that takes its p
   assert.deepEqual(valuesOf(3).workloads.northd!.replicas, 2);
 });
 
-test("nothing uses a schema before the databases have it", () => {
-  const { workloads, jobs } = valuesOf(3);
-  assert.deepEqual(jobs!.schema!.dependsOn, ["StatefulSet/nb", "StatefulSet/sb"]);
-  for (const name of ["northd", "controller"])
-    assert.ok(workloads[name]!.dependsOn!.includes("Job/schema"), name);
+test("an update replaces all controllers, then converts the schemas, then replaces northd", () => {
+  const first = ["StatefulSet/nb", "StatefulSet/sb", "DaemonSet/controller"];
+  assert.deepEqual(valuesOf(3).jobs!.schema!.dependsOn, first);
+  const { workloads, jobs } = valuesOf(3, { gateways: { role: "gateway" } });
+  assert.deepEqual(jobs!.schema!.dependsOn, [...first, "DaemonSet/gateway"]);
+  assert.deepEqual(workloads.northd!.dependsOn, ["Job/schema"]);
+});
+
+test("no controller starts before the southbound database is initialized", () => {
+  const { workloads, jobs } = valuesOf(3, { gateways: { role: "gateway" } });
+  assert.deepEqual(jobs!.init!.dependsOn, ["StatefulSet/sb"]);
+  for (const name of ["controller", "gateway"])
+    assert.ok(workloads[name]!.dependsOn!.includes("Job/init"), name);
 });
 
 test("an update leaves alone what moves packets, and takes controllers one by one", () => {

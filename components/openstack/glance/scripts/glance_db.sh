@@ -4,7 +4,9 @@
 # New tables are made at once: step by step they would get triggers, which a server with a binary log refuses.
 set -eu
 manage=/var/lib/openstack/bin/glance-manage
-case $($manage db_version) in
+# An assignment, so that a failure ends the script: db_sync would contract the schema under the old pods.
+version=$($manage db_version)
+case $version in
 *expand* | *contract*)
   $manage db_expand
   $manage db_migrate
