@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 import { findCronJob, JobFailed, runJob } from "../../cli/jobs";
 import { type Api, apiAs } from "../support/api";
 import { eventually, kubectl, kubectlJson, namespace } from "../support/cloud";
-import { nbctl } from "../support/ovn";
+import { nbctl, sbctl } from "../support/ovn";
 
 const cronJob = "neutron-ovn-repair";
 const pod = "ovn-nb-0";
@@ -95,4 +95,28 @@ test("The northbound database is rebuilt after the loss of its volume, and Neutr
   const withPort = await contents();
   await api("network", `DELETE /v2.0/ports/${port}`);
   assert.ok(withPort.includes(port));
+});
+
+test("The southbound database is rebuilt after the loss of its volume, and the agents register again", async () => {
+  const liveAgents = async (): Promise<string[]> => {
+    const { agents } = await api("network", "GET /v2.0/agents");
+    return agents
+      .filter(({ alive }: any) => alive)
+      .map(({ id }: any) => id)
+      .sort();
+  };
+  const agents = await liveAgents();
+
+  await kubectl("delete", "-n", namespace, "pvc/data-ovn-sb-0", "pod/ovn-sb-0");
+
+  await eventually("the metadata agent has registered", 300, async () =>
+    (await sbctl("list", "Chassis_Private")).includes("neutron:ovn-metadata-id"),
+  );
+  await nbctl("--timeout=50", "--wait=hv", "sync");
+  assert.ok((await sbctl("list", "Datapath_Binding")).includes(network));
+  await eventually(
+    "Neutron lists the same agents as alive",
+    180,
+    async () => (await liveAgents()).join() === agents.join(),
+  );
 });
