@@ -98,15 +98,6 @@ test("The northbound database is rebuilt after the loss of its volume, and Neutr
 });
 
 test("The southbound database is rebuilt after the loss of its volume, and the agents register again", async () => {
-  const liveAgents = async (): Promise<string[]> => {
-    const { agents } = await api("network", "GET /v2.0/agents");
-    return agents
-      .filter(({ alive }: any) => alive)
-      .map(({ id }: any) => id)
-      .sort();
-  };
-  const agents = await liveAgents();
-
   await kubectl("delete", "-n", namespace, "pvc/data-ovn-sb-0", "pod/ovn-sb-0");
 
   await eventually("the metadata agent has registered", 300, async () =>
@@ -114,9 +105,8 @@ test("The southbound database is rebuilt after the loss of its volume, and the a
   );
   await nbctl("--timeout=50", "--wait=hv", "sync");
   assert.ok((await sbctl("list", "Datapath_Binding")).includes(network));
-  await eventually(
-    "Neutron lists the same agents as alive",
-    180,
-    async () => (await liveAgents()).join() === agents.join(),
-  );
+  await eventually("Neutron lists both agents as alive", 180, async () => {
+    const { agents } = await api("network", "GET /v2.0/agents");
+    return agents.length === 2 && agents.every(({ alive }: any) => alive);
+  });
 });

@@ -120,10 +120,9 @@ for (const stack of stacks) {
       [sb, 6642],
     ] as const) {
       assert.ok(may(neutron, to, port));
-      for (const pod of ["ovn-northd", "ovn-schema", "ovn-controller"])
+      for (const pod of ["ovn-northd", "ovn-init", "ovn-schema", "ovn-controller"])
         if (pod !== "ovn-controller" || to === sb) assert.ok(may(part(pod), to, port), `${pod} on ${port}`);
     }
-    assert.ok(may(part("ovn-init"), sb, 6642));
     // The southbound one is open, as no policy selects Neutron's agents: who has not OVN's key is turned away there.
     for (const other of [stranger, "outside", named("nova-api"), keystone] as const) {
       assert.ok(!may(other, nb, 6641));

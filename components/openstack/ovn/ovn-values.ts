@@ -31,13 +31,14 @@ export function ovnValues(args: Args): ServiceValues {
   };
   const workloads = nodeCertificates ? withRbac(withSharedKey, namespace, images.openstack) : withSharedKey;
   const ports = Object.values(ovnPorts).flatMap(({ clients, peers }) => [clients, peers]);
+  const databases = [args.northbound, args.southbound].map(ovnTarget);
   const jobs = {
     ...(nodeCertificates && {
       "create-node-ca": nodeCaJob({ service: "ovn", namespace, image: images.openstack }),
     }),
     identity: { ...identity, image: images.openstack },
-    init: awaitConnections(initSouthbound(args), [ovnTarget(args.southbound)]),
-    schema: awaitConnections(schema(args), [args.northbound, args.southbound].map(ovnTarget)),
+    init: awaitConnections(initSouthbound(args), databases),
+    schema: awaitConnections(schema(args), databases),
   };
   const pods: PodValues[] = [...Object.values(workloads), ...Object.values(jobs)];
   const programs = pods.flatMap((pod) => pod.volumes?.programs?.files ?? []);
@@ -152,13 +153,12 @@ function northd({ northbound, southbound, servers }: Args): WorkloadValues {
   };
 }
 
-/** Creates the SB_Global row, without which ovn-controller 25.03 segfaults. northd would, but starts later. */
-function initSouthbound({ southbound }: Args): PodValues {
+function initSouthbound({ northbound, southbound }: Args): PodValues {
   return {
-    command: ["sh", "/programs/ovn-addresses.sh", "ovn-sbctl", ...tls, "--timeout=60", "init"],
-    env: [{ name: "OVN_SB_DB", value: southbound }],
-    dependsOn: ["StatefulSet/sb"],
-    volumes: { identity: identityVolume, programs: programs("ovn-addresses.sh") },
+    command: ["sh", "/programs/ovn-addresses.sh", "sh", "/programs/ovn-init.sh", ...tls],
+    env: clientEnvironment(northbound, southbound),
+    dependsOn: ["StatefulSet/nb", "StatefulSet/sb"],
+    volumes: { identity: identityVolume, run, programs: programs("ovn-addresses.sh", "ovn-init.sh") },
   };
 }
 

@@ -1150,7 +1150,7 @@ spec:
               - configMap:
                   name: ovn-identity-programs-f1d052aadaeb
 ---
-# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-init-45c0a54c3128
+# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-init-5d2c2a51db9d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1162,7 +1162,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-init-45c0a54c3128
+  name: ovn-init-5d2c2a51db9d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1186,13 +1186,14 @@ spec:
         - command:
             - sh
             - /programs/ovn-addresses.sh
-            - ovn-sbctl
+            - sh
+            - /programs/ovn-init.sh
             - --private-key=/etc/ovn-tls/identity.pem
             - --certificate=/etc/ovn-tls/identity.pem
             - --ca-cert=/etc/ovn-tls/identity.pem
-            - --timeout=60
-            - init
           env:
+            - name: OVN_NB_DB
+              value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
             - name: OVN_SB_DB
               value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
           image: quay.io/airshipit/ovn:ubuntu_noble
@@ -1220,6 +1221,8 @@ spec:
             - mountPath: /programs
               name: programs
               readOnly: true
+            - mountPath: /run/ovn
+              name: run
       enableServiceLinks: false
       initContainers:
         - command:
@@ -1245,8 +1248,11 @@ spec:
               done
             - await-connections
             - "120"
+            - ovn-nb-0.openstack.svc:6641,ovn-nb-1.openstack.svc:6641,ovn-nb-2.openstack.svc:6641
             - ovn-sb-0.openstack.svc:6642,ovn-sb-1.openstack.svc:6642,ovn-sb-2.openstack.svc:6642
           env:
+            - name: OVN_NB_DB
+              value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
             - name: OVN_SB_DB
               value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
           image: quay.io/airshipit/ovn:ubuntu_noble
@@ -1274,6 +1280,8 @@ spec:
             - mountPath: /programs
               name: programs
               readOnly: true
+            - mountPath: /run/ovn
+              name: run
       priorityClassName: openstack-infrastructure
       restartPolicy: Never
       securityContext:
@@ -1306,7 +1314,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-addresses-sh-bda12776290f
+                  name: ovn-init-programs-92dd11ed3c82
+        - emptyDir: {}
+          name: run
 ---
 # kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-schema-9302c5539e09
 apiVersion: batch/v1
@@ -2009,6 +2019,70 @@ metadata:
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
   name: ovn-identity-programs-f1d052aadaeb
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-init-programs-92dd11ed3c82
+apiVersion: v1
+data:
+  ovn-addresses.sh: |
+    #!/bin/sh
+    # Runs a program that speaks to OVN's databases:
+    #
+    #   ovn-addresses.sh COMMAND...
+    #
+    # OVN's servers are named in variables, ssl:ovn-nb-0.openstack.svc:6641,... The libraries of Open vSwitch do not find
+    # such names: Python's not at all (ovs/socket_util.py), that of C not without Kubernetes' search domains. Each name is
+    # that of a Service of one server, whose address stays, so that it is enough to look it up once.
+    set -eu
+
+    # ssl:NAME:PORT,... -> ssl:ADDRESS:PORT,...
+    addresses() {
+      result=
+      for server in $(echo "$1" | tr , ' '); do
+        name=${server#*:}
+        name=${name%:*}
+        address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
+        if [ -z "$address" ]; then
+          echo "cannot resolve $name, a replica of an OVN database" >&2
+          return 1
+        fi
+        case $address in *:*) address="[$address]" ;; esac
+        result=$result,${server%%:*}:$address:${server##*:}
+      done
+      echo "${result#,}"
+    }
+
+    for variable in OVN_NB_DB OVN_SB_DB OS_OVN__OVN_NB_CONNECTION OS_OVN__OVN_SB_CONNECTION; do
+      eval "servers=\${$variable:-}"
+      [ -n "$servers" ] || continue
+      found=$(addresses "$servers")
+      export "$variable=$found"
+    done
+    exec "$@"
+  ovn-init.sh: |
+    #!/bin/sh
+    # Lets northd populate an empty southbound database, because the controllers start before northd's Deployment. ovn-controller
+    # 25.03 segfaults without the SB_Global row, and retries its registration in a busy loop without the RBAC role.
+    #
+    #   ovn-init.sh TLS_OPTION...
+    set -eu
+
+    roles=$(ovn-sbctl "$@" --timeout=60 list RBAC_Role)
+    [ -z "$roles" ] || exit 0
+
+    # It ends with the container.
+    ovn-northd "$@" --unixctl=/run/ovn/northd.ctl -vsyslog:off &
+    ovn-sbctl "$@" --timeout=120 wait-until RBAC_Role ovn-controller
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: ovn
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: ovn
+    app.kubernetes.io/part-of: genestack
+  name: ovn-init-programs-92dd11ed3c82
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-openvswitch-database-sh-23c51a1482d7

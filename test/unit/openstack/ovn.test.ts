@@ -69,7 +69,7 @@ test("an update replaces all controllers, then converts the schemas, then replac
 
 test("no controller starts before the southbound database is initialized", () => {
   const { workloads, jobs } = valuesOf(3, { gateways: { role: "gateway" } });
-  assert.deepEqual(jobs!.init!.dependsOn, ["StatefulSet/sb"]);
+  assert.deepEqual(jobs!.init!.dependsOn, ["StatefulSet/nb", "StatefulSet/sb"]);
   for (const name of ["controller", "gateway"])
     assert.ok(workloads[name]!.dependsOn!.includes("Job/init"), name);
 });

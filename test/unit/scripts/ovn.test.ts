@@ -295,3 +295,18 @@ for (const [change, previous, version, pinned] of [
   test(`the controller's version pin is ${pinned} after ${change}`, async () => {
     assert.equal(await pinAfter(previous, version), pinned);
   });
+
+for (const [database, list, code, startsNorthd] of [
+  ["an empty", "true", 0, true],
+  ["a populated", "echo name: ovn-controller", 0, false],
+  ["an unreachable", "exit 1", 1, false],
+] as const)
+  test(`initializing ${database} southbound database ${startsNorthd ? "starts" : "does not start"} northd`, async () => {
+    const commands = {
+      "ovn-sbctl": `case "$*" in *list*) ${list} ;; *) until grep -q ^ovn-northd $calls; do :; done ;; esac`,
+      "ovn-northd": "",
+    };
+    const result = await (await run("ovn-init.sh", [], commands)).run();
+    assert.equal(result.code, code);
+    assert.equal(result.calls.join().includes("ovn-northd"), startsNorthd);
+  });
