@@ -14,15 +14,14 @@ interface Impossible {
 }
 
 type Spec = KubeObject["spec"];
+type Metadata = KubeObject["metadata"];
 
 /** Volumes that cannot grow: the names of their claims, each with that of its StorageClass. */
 export type FixedVolumes = Record<string, string>;
 
 interface Kind {
   /** What is impossible between the specification that was applied last and the next one. */
-  changes?: (before: Spec, after: Spec, name: string) => Impossible[];
-  /** The settings key whose patches can change `spec.image`, where an older release series cannot read the data. */
-  imageSettings?: string;
+  changes?: (before: Spec, after: Spec, metadata: Metadata) => Impossible[];
   volumes?: {
     /** Size of each volume. */
     size: (spec: Spec) => string;
@@ -37,23 +36,23 @@ const kinds: Record<string, Kind> = {
     volumes: { size: (spec) => spec.resources?.requests?.storage, claim: (name) => name },
   },
   "apps/StatefulSet": {
-    changes: (before, after, name) =>
+    changes: (before, after, { name }) =>
       ["ovn-nb", "ovn-sb"].includes(name) ? smallerOvnCluster(before.replicas, after.replicas) : [],
   },
   "k8s.mariadb.com/MariaDB": {
-    changes: (before, after) => [
+    changes: (before, after, metadata) => [
       ...oneOrSeveral(before.replicas, after.replicas),
       ...otherClass(before.storage?.storageClassName, after.storage?.storageClassName),
+      ...downgrade(before.image, after.image, metadata, "genestack:database"),
     ],
-    imageSettings: "genestack:database",
     volumes: { size: ({ storage }) => storage?.size, claim: (name) => `storage-${name}-0` },
   },
   "rabbitmq.com/RabbitmqCluster": {
-    changes: (before, after) => [
+    changes: (before, after, metadata) => [
       ...fewerBrokers(before.replicas, after.replicas),
       ...otherClass(before.persistence?.storageClassName, after.persistence?.storageClassName),
+      ...downgrade(before.image, after.image, metadata, "genestack:queue"),
     ],
-    imageSettings: "genestack:queue",
     volumes: {
       size: ({ persistence }) => persistence?.storage,
       claim: (name) => `persistence-${name}-server-0`,
@@ -132,16 +131,16 @@ function smallerOvnCluster(before: number, after: number): Impossible[] {
 /** MAJOR.MINOR of an image's tag. Tags such as `latest` or `2025.1` name no series of the server. */
 const seriesOf = (image = ""): string | undefined => /^\d{1,2}\.\d+/.exec(splitImage(image).tag)?.[0];
 
-function downgrade(before: KubeObject, after: KubeObject, settings: string): Impossible[] {
-  const [from, to] = [before, after].map(({ spec }) => seriesOf(spec.image));
+function downgrade(before: string, after: string, { annotations }: Metadata, settings: string): Impossible[] {
+  const [from, to] = [before, after].map(seriesOf);
   if (!from || !to || to.localeCompare(from, "en", { numeric: true }) >= 0) return [];
-  if (after.metadata.annotations?.[ALLOW_DOWNGRADE] === "true") return [];
+  if (annotations?.[ALLOW_DOWNGRADE] === "true") return [];
   return [
     {
       change: `cannot downgrade from ${from} to ${to}`,
       why: "an older release series may not start on the data of a newer one",
       remedy:
-        `keep spec.image at ${before.spec.image} in ${settings}.patches. ` +
+        `keep spec.image at ${before} in ${settings}.patches. ` +
         `If ${from} never started, patch in the annotation ${ALLOW_DOWNGRADE}: "true" for one update`,
     },
   ];
@@ -149,11 +148,10 @@ function downgrade(before: KubeObject, after: KubeObject, settings: string): Imp
 
 /** Refuses an object that the one which is there cannot become. */
 export function checkChange(before: KubeObject, after: KubeObject, fixed: FixedVolumes = {}): void {
-  const { changes, imageSettings, volumes } = kinds[kindOf(after)] ?? {};
+  const { changes, volumes } = kinds[kindOf(after)] ?? {};
   const { name } = after.metadata;
   const found = [
-    ...(changes?.(before.spec, after.spec, name) ?? []),
-    ...(imageSettings ? downgrade(before, after, imageSettings) : []),
+    ...(changes?.(before.spec, after.spec, after.metadata) ?? []),
     ...(volumes
       ? otherSize(volumes.size(before.spec), volumes.size(after.spec), fixed[volumes.claim(name)])
       : []),
