@@ -23,7 +23,7 @@ async function startProxy(context: TestContext) {
   // One HTTP server stands in for each Service, and answers with its name.
   const unhealthy = new Set<string>();
   const env: Record<string, string> = {};
-  const seen = { checks: 0 };
+  const seen = { checks: 0, log: "" };
   let port = 0;
   const listen = async (name: string, address: string, at: number) => {
     const server = createServer((_, response) =>
@@ -57,7 +57,10 @@ async function startProxy(context: TestContext) {
     configuration.replace("bind :", "bind 127.0.2.1:").replace("bind :3307", `bind 127.0.2.2:${port}`),
   );
   writeFileSync(join(folder, "idle.lua"), parse(stdout).data["idle.lua"]);
-  const proxy = spawn(loader, [...haproxy, "-db", "-q", "-f", file], { env });
+  const daemonSet = await helm(ownChart("database-proxy"), values, "--show-only=templates/daemonset.yaml");
+  const flags = parse(daemonSet.stdout).spec.template.spec.containers[0].command.slice(1, -1);
+  const proxy = spawn(loader, [...haproxy, ...flags, file], { env });
+  proxy.stdout.on("data", (text) => (seen.log += text));
   context.after(() => proxy.kill());
 
   const routesTo = (expected: string[]) =>
@@ -82,6 +85,13 @@ test("reads go to the secondary Service, then to the healthy nodes, and last to 
   await routesTo(["secondary"]);
   servers[0]!.server.close();
   await routesTo(["a", "b", "c"]);
+});
+
+test("a proxy logs a node that fails its check", async (context) => {
+  const { routesTo, unhealthy, seen } = await startProxy(context);
+  unhealthy.add("c");
+  await routesTo(["a", "b"]);
+  assert.match(seen.log, /servers\/c is DOWN.*503/);
 });
 
 test("a proxy checks only while it has clients, or has lost the primary", async (context) => {

@@ -36,7 +36,7 @@ spec:
         - name: haproxy
           image: {{ .Values.image }}
           imagePullPolicy: IfNotPresent
-          command: [haproxy, -db, -q, -f, /etc/database-proxy/haproxy.cfg]
+          command: [haproxy, -db, -f, /etc/database-proxy/haproxy.cfg]
           ports:
             - name: mariadb
               containerPort: {{ .Values.port }}

@@ -138,7 +138,7 @@ spec:
         - name: haproxy
           image: {{ $image }}
           imagePullPolicy: IfNotPresent
-          command: [haproxy, -db, -q, -f, /etc/memcached-proxy/haproxy.cfg]
+          command: [haproxy, -db, -f, /etc/memcached-proxy/haproxy.cfg]
           ports:
             - { name: memcached, containerPort: 11211 }
           startupProbe:

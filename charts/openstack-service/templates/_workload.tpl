@@ -65,7 +65,7 @@ lifecycle:
 name: proxy
 image: {{ required "proxyImage is needed by workloads with a proxy" .root.Values.proxyImage }}
 imagePullPolicy: IfNotPresent
-command: {{ empty .pod.proxy.certificate | ternary "[haproxy, -db, -q, -f, /programs/proxy.cfg]" "[sh, /programs/proxy.sh]" }}
+command: {{ empty .pod.proxy.certificate | ternary "[haproxy, -db, -f, /programs/proxy.cfg]" "[sh, /programs/proxy.sh]" }}
 env:
   - { name: PORT, value: {{ .pod.port | quote }} }
   - { name: PROGRAM_PORT, value: {{ .pod.proxy.port | quote }} }

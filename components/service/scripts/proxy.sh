@@ -15,4 +15,4 @@ certificate() { cksum </etc/certificate/tls.crt; }
     fi
   done
 ) &
-exec haproxy -W -db -q -f /programs/proxy.cfg
+exec haproxy -W -db -f /programs/proxy.cfg

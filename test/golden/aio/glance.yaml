@@ -153,7 +153,6 @@ spec:
         - command:
             - haproxy
             - -db
-            - -q
             - -f
             - /programs/proxy.cfg
           env:

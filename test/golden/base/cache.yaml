@@ -32,7 +32,6 @@ spec:
         - command:
             - haproxy
             - -db
-            - -q
             - -f
             - /etc/memcached-proxy/haproxy.cfg
           image: docker.io/library/haproxy:3.0.11

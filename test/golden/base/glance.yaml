@@ -141,7 +141,6 @@ spec:
         - command:
             - haproxy
             - -db
-            - -q
             - -f
             - /programs/proxy.cfg
           env:

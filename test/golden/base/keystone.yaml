@@ -132,7 +132,6 @@ spec:
         - command:
             - haproxy
             - -db
-            - -q
             - -f
             - /programs/proxy.cfg
           env:

@@ -172,7 +172,6 @@ spec:
         - command:
             - haproxy
             - -db
-            - -q
             - -f
             - /programs/proxy.cfg
           env:

@@ -160,7 +160,6 @@ spec:
         - command:
             - haproxy
             - -db
-            - -q
             - -f
             - /programs/proxy.cfg
           env:
