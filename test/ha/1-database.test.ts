@@ -36,6 +36,23 @@ test("The primary is told to stop: no API call fails", async () => {
   );
 });
 
+async function promote(target: string): Promise<void> {
+  const podIndex = Number(target.at(-1));
+  const patch = JSON.stringify({ spec: { galera: { primary: { podIndex } } } });
+  await kubectl("patch", "mariadb", "database", "-n", namespace, "--type=merge", "-p", patch);
+}
+
+test("Another node is promoted while the primary keeps running: services follow, and no API call fails", async () => {
+  const old = await primary();
+  nobodyNotices(
+    await drill({
+      title: "another node promoted",
+      act: () => promote(old === "database-0" ? "database-1" : "database-0"),
+      detected: primarySwitched(old),
+    }),
+  );
+});
+
 /** Its node loses its power. */
 async function loseNodeOf(server: string, title: string): Promise<Outcome> {
   const at = await nodeOf(server);
@@ -75,9 +92,7 @@ test("The operator's leader is lost together with the primary: writable again wi
   const at = await nodeOf(spec.holderIdentity.split("_")[0], "operators");
   const pods = await databasePods();
   const target = pods.find((pod: any) => pod.spec.nodeName === at).metadata.name as string;
-  const podIndex = Number(target.at(-1));
-  const patch = JSON.stringify({ spec: { galera: { primary: { podIndex } } } });
-  await kubectl("patch", "mariadb", "database", "-n", namespace, "--type=merge", "-p", patch);
+  await promote(target);
   const outcome = await loseNodeOf(target, "node of the primary and of the operator stopped");
   nothingIsLost(outcome);
   answeredWithin(75, outcome, /writes/);

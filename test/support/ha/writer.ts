@@ -7,6 +7,8 @@ import { type Loop, loop } from "./loop";
 
 /** Time for a connection or a statement before it counts as failed, in milliseconds. */
 const patience = 3000;
+/** As services do. A connection would otherwise stay on a former primary that keeps running. */
+const renewalMilliseconds = 60_000;
 
 export interface Writer extends Loop {
   /** Numbers that were acknowledged and are not on every server; each is there once, for it is the key. */
@@ -64,11 +66,16 @@ export async function startWriter(): Promise<Writer> {
   await admin.end();
   const acknowledged: number[] = [];
   let connection: Connection | undefined;
+  let renewAt = 0;
   let number = 0;
   const write = async () => {
     number += 1;
     try {
-      connection ??= await connect();
+      if (!connection || Date.now() > renewAt) {
+        connection?.destroy();
+        connection = await connect();
+        renewAt = Date.now() + renewalMilliseconds;
+      }
       const sql = `INSERT INTO drill.writes VALUES (${number}, @@hostname)`;
       await connection.query({ sql, timeout: patience });
       acknowledged.push(number);
