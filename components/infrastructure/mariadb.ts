@@ -176,11 +176,23 @@ function myCnf(args: DatabaseArgs, memory: number): string {
     "wait_timeout=3600",
     `innodb_buffer_pool_size=${Math.floor(memory / 2)}M`,
     "innodb_flush_log_at_trx_commit=1",
+    ...(args.replicas > 1 ? lostClientTimeouts : []),
     ...(args.log ? changeLog : []),
     ...(args.config ? [args.config.trim()] : []),
   ];
   return `${lines.join("\n")}\n`;
 }
+
+/** The sessions of a lost node keep their locks until MariaDB ends them. */
+const lostClientTimeouts = [
+  // 25 s in all, below innodb_lock_wait_timeout.
+  "tcp_keepalive_time=10",
+  "tcp_keepalive_interval=5",
+  "tcp_keepalive_probes=3",
+  // Linux sends no keepalives while it retransmits a reply, for about 15 min. Above the 240 s that an API request may queue,
+  // because a service may call another during a transaction.
+  "idle_write_transaction_timeout=300",
+];
 
 const changeLog = [
   "log_bin=binlog",

@@ -473,6 +473,10 @@ spec:
     wait_timeout=3600
     innodb_buffer_pool_size=2048M
     innodb_flush_log_at_trx_commit=1
+    tcp_keepalive_time=10
+    tcp_keepalive_interval=5
+    tcp_keepalive_probes=3
+    idle_write_transaction_timeout=300
   podDisruptionBudget:
     maxUnavailable: 1
   podSecurityContext:
