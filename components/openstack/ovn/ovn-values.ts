@@ -275,7 +275,6 @@ function controller({ southbound, ...args }: Args, role: "gateway" | "host"): Wo
       ...ownOpenvswitch,
       chassis: {
         command: [
-          ...["env", `OVN_SBCTL_OPTIONS=${tls.join(" ")}`],
           ...["sh", "/programs/ovn-addresses.sh", "sh", "/programs/ovn-chassis.sh"],
           ...[datapath === "system" ? "system" : "netdev", tunnel, role, ...networks],
         ],

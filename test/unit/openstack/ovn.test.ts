@@ -17,7 +17,7 @@ const valuesOf = (servers: number, over: Partial<Network> = {}) =>
 
 const onNodes = ({ workloads }: ReturnType<typeof valuesOf>) =>
   Object.entries(workloads).filter(([, { kind }]) => kind === "DaemonSet");
-const chassis = ({ init }: WorkloadValues) => init!.chassis!.command.slice(6);
+const chassis = ({ init }: WorkloadValues) => init!.chassis!.command.slice(4);
 
 test("servers of a database keep their data and their names, and leave none behind that voted", () => {
   for (const name of ["nb", "sb"]) {
