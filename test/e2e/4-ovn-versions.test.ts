@@ -9,6 +9,7 @@ import { sbctl } from "../support/ovn";
 
 /** A harmless option that a working controller copies to its Chassis row. */
 const option = "ovn-trim-timeout-ms";
+const versionKey = "options:northd_internal_version";
 
 let node: string;
 
@@ -46,7 +47,6 @@ async function restartController(): Promise<void> {
 before(async () => {
   node = (await podsOf("controller"))[0].spec.nodeName;
   await northd("pause");
-  await sbctl("set", "SB_Global", ".", "options:northd_internal_version=other");
 });
 
 after(async () => {
@@ -56,15 +56,18 @@ after(async () => {
 });
 
 test("A restarted controller works with another build of northd", async () => {
+  const version = JSON.parse(await sbctl("get", "SB_Global", ".", versionKey));
+  await sbctl("set", "SB_Global", ".", `${versionKey}=${version}.1`);
   await restartController();
   await vsctl("set", "Open_vSwitch", ".", `external-ids:${option}=30001`);
 
   await eventually("the controller updates its chassis", 60, async () => (await copied()) === '"30001"');
 });
 
-test("A downgraded controller keeps the node's flows until northd has its version", async () => {
+test("A downgraded controller keeps the node's flows across restarts, until northd has its version", async () => {
   const flows = await flowCount();
-  await vsctl("set", "Open_vSwitch", ".", "external-ids:genestack-ovn-release=9803");
+  await sbctl("set", "SB_Global", ".", `${versionKey}=98.03.0`);
+  await restartController();
   await restartController();
   await vsctl("set", "Open_vSwitch", ".", `external-ids:${option}=30002`);
 

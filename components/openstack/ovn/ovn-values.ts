@@ -11,7 +11,7 @@ import {
 import { identityVolume, openvswitchFolder, ovnIdentity, ovnPorts } from "./access";
 import { agentNodes } from "./agent-nodes";
 import type { Ovn, OvnArgs } from "./index";
-import { rbacPort, withRbac } from "./rbac";
+import { nodeTls, rbacPort, withRbac } from "./rbac";
 
 const schemas = {
   nb: ["OVN_Northbound", "ovn-nb.ovsschema"],
@@ -265,16 +265,18 @@ function vswitchd({ images, datapath, providerNetworks }: Args): WorkloadValues 
 function controller({ southbound, ...args }: Args, role: "gateway" | "host"): WorkloadValues {
   const { datapath, tunnel, tunnelNetwork, mtu, providerNetworks } = args;
   const socket = `${run.path}/controller.ctl`;
+  const keys = args.nodeCertificates ? nodeTls : tls;
   const networks = Object.entries(providerNetworks).map(
     ([network, { bridge, interface: port = "" }]) => `${network}:${bridge}:${port}`,
   );
   return {
     kind: "DaemonSet",
-    command: ["ovn-controller", `unix:${openvswitchFolder}/db.sock`, `--unixctl=${socket}`, ...tls, ...logs],
+    command: ["ovn-controller", `unix:${openvswitchFolder}/db.sock`, `--unixctl=${socket}`, ...keys, ...logs],
     init: {
       ...ownOpenvswitch,
       chassis: {
         command: [
+          ...["env", `OVN_SBCTL_OPTIONS=${keys.join(" ")}`],
           ...["sh", "/programs/ovn-addresses.sh", "sh", "/programs/ovn-chassis.sh"],
           ...[datapath === "system" ? "system" : "netdev", tunnel, role, ...networks],
         ],

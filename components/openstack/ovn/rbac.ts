@@ -15,6 +15,13 @@ export const rbacPort = 6645;
 export const atRbacPort = (servers: string): string =>
   servers.replaceAll(`:${ovnPorts.sb.clients}`, `:${rbacPort}`);
 
+/** The TLS options of an OVN client with its node's certificate. */
+export const nodeTls = [
+  `--private-key=${nodeIdentity.key}`,
+  `--certificate=${nodeIdentity.certificate}`,
+  `--ca-cert=${nodeIdentity.ca}`,
+];
+
 type Workloads = Record<string, WorkloadValues>;
 
 /** Adds the CA and the listener, and takes the shared key from the controllers. */
@@ -48,15 +55,8 @@ export function withRbac(workloads: Workloads, namespace: string, image: string)
 }
 
 function withoutSharedKey(controller: WorkloadValues): WorkloadValues {
-  const { key, certificate, ca } = nodeIdentity;
   return {
     ...controller,
-    command: [
-      ...controller.command.filter((argument) => !argument.endsWith(ovnIdentity.file)),
-      `--private-key=${key}`,
-      `--certificate=${certificate}`,
-      `--ca-cert=${ca}`,
-    ],
     env: controller.env!.map((variable) =>
       "value" in variable && variable.name === "OVN_SB_DB"
         ? { ...variable, value: atRbacPort(variable.value!) }

@@ -152,6 +152,8 @@ spec:
             - mountPath: /run/ovn
               name: run
         - command:
+            - env
+            - OVN_SBCTL_OPTIONS=--private-key=/etc/ovn-tls/identity.pem --certificate=/etc/ovn-tls/identity.pem --ca-cert=/etc/ovn-tls/identity.pem
             - sh
             - /programs/ovn-addresses.sh
             - sh
@@ -228,7 +230,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-controller-programs-bd1e37fbb81b
+                  name: ovn-controller-programs-bad7d0aec769
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -1506,7 +1508,7 @@ metadata:
   name: ovn-addresses-sh-bda12776290f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-bd1e37fbb81b
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-bad7d0aec769
 apiVersion: v1
 data:
   node-address.sh: |
@@ -1563,6 +1565,7 @@ data:
     #   ovn-chassis.sh DATAPATH TUNNEL ROLE [NETWORK:BRIDGE:INTERFACE...]
     #
     # DATAPATH is system or netdev, ROLE gateway or host; INTERFACE may be empty. NODE_NAME, NODE_IP and OVN_SB_DB are set.
+    # OVN_SBCTL_OPTIONS holds the TLS options.
     # TUNNEL_NETWORK, a CIDR, selects another tunnel endpoint than NODE_IP; its interface must have an MTU of TUNNEL_MTU.
     set -eu
     datapath=$1 tunnel=$2 role=$3
@@ -1629,6 +1632,8 @@ data:
     drained=$(vsctl --if-exists get Open_vSwitch . external-ids:genestack-drained)
     if [ "$role" = gateway ] && [ -z "$drained" ]; then identify ovn-cms-options enable-chassis-as-gw; else forget ovn-cms-options; fi
 
+    release() { echo "$1" | sed -n '1s/^[^0-9]*\([0-9]*\)\.\([0-9]*\).*/\1\2/p'; }
+
     # Whether a controller of release $2 works with northd of release $1, both as YYMM. LTS releases appear in March of even years:
     # https://docs.ovn.org/en/latest/intro/install/ovn-upgrades.html#rolling-upgrade
     is_rolling_upgrade() {
@@ -1639,15 +1644,14 @@ data:
 
     # After any other change of release, a pinned controller keeps the node's flows until northd has exactly its version. Pinning
     # in general would freeze a node whose image is another patch release, and leave a rebooted node without flows.
-    release=$(ovn-controller --version | sed -n '1s/^ovn-controller \([0-9]*\)\.\([0-9]*\).*/\1\2/p')
-    previous=$(vsctl --if-exists get Open_vSwitch . external-ids:genestack-ovn-release)
-    previous=$(echo "${previous:-$release}" | tr -d '"')
     flows=$(ovs-ofctl --timeout=10 dump-aggregate unix:/run/openvswitch/br-int.mgmt 2>/dev/null | sed 's/.*flow_count=//')
     pinned=false
-    [ "${flows:-0}" -le 1 ] || is_rolling_upgrade "$previous" "$release" || pinned=true
+    if [ "${flows:-0}" -gt 1 ]; then
+      # The controller could do nothing without the database, and a failure here would add the kubelet's backoff to the outage.
+      until northd=$(ovn-sbctl --timeout=60 --no-leader-only get SB_Global . options:northd_internal_version); do sleep 2; done
+      is_rolling_upgrade "$(release "$northd")" "$(release "$(ovn-controller --version)")" || pinned=true
+    fi
     identify ovn-match-northd-version $pinned
-    # Last, so that a retry of this script decides the same.
-    identify genestack-ovn-release "$release"
   own-openvswitch.sh: |
     #!/bin/sh
     # Waits until the node's Open vSwitch is this cloud's own, and fails if it is not:
@@ -1687,7 +1691,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-controller-programs-bd1e37fbb81b
+  name: ovn-controller-programs-bad7d0aec769
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-7d2af90894c3

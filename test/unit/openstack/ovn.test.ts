@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Network } from "../../../components/openstack/ovn/network";
+import type { OvnArgs } from "../../../components/openstack/ovn";
 import { ovnValues } from "../../../components/openstack/ovn/ovn-values";
 import type { PodValues, WorkloadValues } from "../../../components/service/values";
 
-const valuesOf = (servers: number, over: Partial<Network> = {}) =>
+const valuesOf = (servers: number, over: Partial<OvnArgs> = {}) =>
   ovnValues({
     namespace: "openstack",
     images: { ovn: "ovn:1", openvswitch: "openvswitch:1", openstack: "openstack:1" },
@@ -17,7 +17,7 @@ const valuesOf = (servers: number, over: Partial<Network> = {}) =>
 
 const onNodes = ({ workloads }: ReturnType<typeof valuesOf>) =>
   Object.entries(workloads).filter(([, { kind }]) => kind === "DaemonSet");
-const chassis = ({ init }: WorkloadValues) => init!.chassis!.command.slice(4);
+const chassis = ({ init }: WorkloadValues) => init!.chassis!.command.slice(6);
 
 test("servers of a database keep their data and their names, and leave none behind that voted", () => {
   for (const name of ["nb", "sb"]) {
@@ -81,7 +81,7 @@ test("an update leaves alone what moves packets, and takes controllers one by on
 });
 
 test("Open vSwitch alone has powers: those of the network for the kernel's datapath, all for /dev/net/tun", () => {
-  const privileges = (datapath: Network["datapath"]) =>
+  const privileges = (datapath: OvnArgs["datapath"]) =>
     Object.fromEntries(
       onNodes(valuesOf(1, { datapath })).map(([name, { privileges }]) => [name, privileges]),
     );
@@ -132,4 +132,12 @@ test("with gateways of their own, each node has one controller, which knows what
 test("Open vSwitch has an image of its own", () => {
   const images = Object.entries(valuesOf(1).workloads).filter(([, { image }]) => image === "openvswitch:1");
   assert.deepEqual(images.map(([name]) => name).sort(), ["ovsdb", "vswitchd"]);
+});
+
+test("with node certificates, no container of a controller refers to the shared key", () => {
+  const { workloads } = valuesOf(3, { nodeCertificates: true, gateways: { role: "gateway" } });
+  for (const workload of [workloads.controller!, workloads.gateway!]) {
+    assert.doesNotMatch(JSON.stringify(workload), /ovn-tls/);
+    assert.match(workload.init!.chassis!.command.join(" "), /--private-key=\/node-identity\/node\.key/);
+  }
 });

@@ -63,7 +63,6 @@ case "$*" in
 esac`,
   "bin/ovs-vsctl": '#!/bin/sh\necho "$*"',
   "bin/ovs-ofctl": "#!/bin/sh",
-  "bin/ovn-controller": "#!/bin/sh\necho ovn-controller 25.03.0",
 };
 const chassis = (context: TestContext, env: object) =>
   nodeWith(context, commands).run("ovn-chassis.sh", ["system", "geneve", "host"], {

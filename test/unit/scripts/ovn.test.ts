@@ -235,10 +235,17 @@ LINKS`;
   assert.deepEqual(await called("system", "true"), [""]);
 });
 
+const northdOf = (version: string) => `echo '"${version}-20.41.0-78.8"'`;
+
 test("a node takes its name, address and bridges, and forgets what it is no longer", async () => {
   const env = { NODE_NAME: "node-1", NODE_IP: "192.0.2.1", OVN_SB_DB: "ssl:10.96.0.20:6642" };
   const flows = 'echo "NXST_AGGREGATE reply (xid=0x4): packet_count=0 byte_count=0 flow_count=$FLOWS"';
-  const commands = { "ovs-vsctl": "", "ovs-ofctl": flows, "ovn-controller": "echo ovn-controller 25.03.0" };
+  const commands = {
+    "ovs-vsctl": "",
+    "ovs-ofctl": flows,
+    "ovn-controller": "echo ovn-controller 25.03.0",
+    "ovn-sbctl": northdOf("25.03.0"),
+  };
   const said = async (...args: string[]) =>
     (await (await run("ovn-chassis.sh", args, commands, { ...env, FLOWS: "21" })).run()).calls.map((call) =>
       call.replace(/^ovs-vsctl .*db\.sock /, ""),
@@ -253,7 +260,7 @@ test("a node takes its name, address and bridges, and forgets what it is no long
     "--may-exist add-port br-ex eth1",
     'set Open_vSwitch . external-ids:ovn-bridge-mappings="physnet1:br-ex,physnet2:br-two"',
     'set Open_vSwitch . external-ids:ovn-cms-options="enable-chassis-as-gw"',
-    'set Open_vSwitch . external-ids:genestack-ovn-release="2503"',
+    'set Open_vSwitch . external-ids:ovn-match-northd-version="false"',
   ])
     assert.ok(calls.includes(expected), `${expected} in ${calls.join("\n")}`);
   assert.ok(!calls.some((call) => call.includes("add-port br-two")));
@@ -264,11 +271,12 @@ test("a node takes its name, address and bridges, and forgets what it is no long
     assert.ok(host.includes(`remove Open_vSwitch . external-ids ${key}`), key);
 });
 
-/** `previous` is the recorded release, as ovs-vsctl prints it. */
-async function pinAfter(previous: string, version: string, flows = "echo flow_count=21") {
+async function pinAfter(sbctl: string, version: string, flows = "echo flow_count=21") {
   const env = { NODE_NAME: "node-1", NODE_IP: "192.0.2.1", OVN_SB_DB: "ssl:10.96.0.20:6642" };
   const commands = {
-    "ovs-vsctl": `case "$*" in *get*genestack-ovn-release) echo '${previous}' ;; esac`,
+    "ovs-vsctl": "",
+    "ovn-sbctl": sbctl,
+    sleep: "",
     "ovs-ofctl": flows,
     "ovn-controller": `echo ovn-controller ${version}; echo Open vSwitch Library 3.5.0`,
   };
@@ -278,22 +286,26 @@ async function pinAfter(previous: string, version: string, flows = "echo flow_co
 
 test("a node without flows takes those of any northd", async () => {
   for (const flows of ["exit 1", "echo flow_count=0"])
-    assert.equal(await pinAfter('"2603"', "25.03.0", flows), "false");
+    assert.equal(await pinAfter(northdOf("26.03.0"), "25.03.0", flows), "false");
+});
+
+test("a node with flows waits for northd's version while the southbound database is down", async () => {
+  const recovering = `[ "$(grep -c ^ovn-sbctl $calls)" -gt 2 ] && ${northdOf("26.03.0")}`;
+  assert.equal(await pinAfter(recovering, "25.03.0"), "true");
 });
 
 for (const [change, previous, version, pinned] of [
-  ["a start without a recorded release", "", "25.03.0", "false"],
-  ["a restart, or another patch release", '"2503"', "25.03.2", "false"],
-  ["an upgrade from an LTS release to a standard one", '"2403"', "25.09.1", "false"],
-  ["an upgrade between LTS releases", '"2403"', "26.03.0", "false"],
-  ["an upgrade from a standard release to the next LTS", '"2409"', "26.03.0", "false"],
-  ["an upgrade between standard releases", '"2503"', "25.09.0", "true"],
-  ["an upgrade past an LTS release", '"2403"', "26.09.0", "true"],
-  ["a downgrade to an LTS release", '"2503"', "24.03.6", "true"],
-  ["a downgrade from an LTS release", '"2603"', "25.03.0", "true"],
+  ["a restart, or another patch release", "25.03.0", "25.03.2", "false"],
+  ["an upgrade from an LTS release to a standard one", "24.03.0", "25.09.1", "false"],
+  ["an upgrade between LTS releases", "24.03.0", "26.03.0", "false"],
+  ["an upgrade from a standard release to the next LTS", "24.09.0", "26.03.0", "false"],
+  ["an upgrade between standard releases", "25.03.0", "25.09.0", "true"],
+  ["an upgrade past an LTS release", "24.03.0", "26.09.0", "true"],
+  ["a downgrade to an LTS release", "25.03.0", "24.03.6", "true"],
+  ["a downgrade from an LTS release", "26.03.0", "25.03.0", "true"],
 ] as const)
   test(`the controller's version pin is ${pinned} after ${change}`, async () => {
-    assert.equal(await pinAfter(previous, version), pinned);
+    assert.equal(await pinAfter(northdOf(previous), version), pinned);
   });
 
 for (const [database, list, code, startsNorthd] of [
