@@ -199,6 +199,9 @@ function messagingEnvironment({ queue }: Surroundings): EnvValues[] {
   ];
 }
 
+/** Seconds that a client skips a memcached pod after an error. With the default, 300, a rollout would leave it no cache. */
+const memcachedRetry = 30;
+
 function cacheGroups({ cache }: Surroundings): Groups {
   return {
     cache: {
@@ -206,6 +209,7 @@ function cacheGroups({ cache }: Surroundings): Groups {
       // Goes on without a server that is away, where dogpile's own backends let the request fail.
       backend: "oslo_cache.memcache_pool",
       memcache_servers: cache.servers,
+      memcache_dead_retry: memcachedRetry,
     },
   };
 }
@@ -226,6 +230,9 @@ function loginGroups(description: ServiceDescription, around: Surroundings): Gro
       // A connection to a lost node is given up for one to another, within the time that clients wait for an answer.
       http_connect_timeout: 8,
       memcached_servers: around.cache.servers,
+      memcache_pool_dead_retry: memcachedRetry,
+      // One request may wait for each memcached pod in turn.
+      memcache_pool_socket_timeout: 1,
       memcache_security_strategy: "ENCRYPT",
       // Expired tokens are accepted from other services only: https://security.openstack.org/ossa/OSSA-2023-003.html
       service_token_roles: "service",

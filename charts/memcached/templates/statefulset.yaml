@@ -8,6 +8,8 @@ spec:
   serviceName: {{ .Release.Name }}
   replicas: {{ .Values.replicas }}
   podManagementPolicy: Parallel
+  # Clients retry a restarted pod after this time (components/service/shared-config.ts).
+  minReadySeconds: 30
   selector:
     matchLabels: {{- include "memcached.selector" . | nindent 6 }}
   template:

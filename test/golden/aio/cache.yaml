@@ -101,6 +101,7 @@ metadata:
   name: cache
   namespace: openstack
 spec:
+  minReadySeconds: 30
   podManagementPolicy: Parallel
   replicas: 1
   selector:

@@ -347,7 +347,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-d5a193b8c36b
+                  name: cinder-conf-5a7a7930b199
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - name: programs
@@ -581,7 +581,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-d5a193b8c36b
+                  name: cinder-conf-5a7a7930b199
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - name: helpers
@@ -789,7 +789,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-d5a193b8c36b
+                  name: cinder-conf-5a7a7930b199
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - name: programs
@@ -1018,7 +1018,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-d5a193b8c36b
+                  name: cinder-conf-5a7a7930b199
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - name: helpers
@@ -1300,7 +1300,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: cinder-conf-d5a193b8c36b
+                      name: cinder-conf-5a7a7930b199
                   - configMap:
                       name: cinder-files-shares-17133cd00888
             - emptyDir: {}
@@ -1542,7 +1542,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: cinder-conf-d5a193b8c36b
+                      name: cinder-conf-5a7a7930b199
                   - configMap:
                       name: cinder-files-shares-17133cd00888
             - name: programs
@@ -2570,7 +2570,7 @@ metadata:
   name: cinder-api-programs-6aa84cfeb14a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-d5a193b8c36b
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-5a7a7930b199
 apiVersion: v1
 data:
   cinder.conf: |
@@ -2623,6 +2623,8 @@ data:
     service_type = volumev3
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -2683,7 +2685,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-conf-d5a193b8c36b
+  name: cinder-conf-5a7a7930b199
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-connected-py-3b29902a4fbc
@@ -2846,6 +2848,8 @@ data:
     service_type = volumev3
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

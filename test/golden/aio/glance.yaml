@@ -246,7 +246,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-conf-7d828bbe9182
+                  name: glance-api-conf-8d142c7ee60a
         - name: images
           persistentVolumeClaim:
             claimName: glance-images
@@ -499,7 +499,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: glance-api-conf-7d828bbe9182
+                      name: glance-api-conf-8d142c7ee60a
             - emptyDir: {}
               name: state
   schedule: 50 2 * * *
@@ -1314,7 +1314,7 @@ spec:
               - configMap:
                   name: glance-register-programs-c898f5a871f8
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-conf-7d828bbe9182
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-conf-8d142c7ee60a
 apiVersion: v1
 data:
   glance-api.conf: |
@@ -1366,6 +1366,8 @@ data:
     service_type = image
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1414,7 +1416,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-api-conf-7d828bbe9182
+  name: glance-api-conf-8d142c7ee60a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-7900212222dd
@@ -1617,6 +1619,8 @@ data:
     service_type = image
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

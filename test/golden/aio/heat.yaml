@@ -235,7 +235,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-9042b9663d88
+                  name: heat-conf-3c5f668cefb5
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -486,7 +486,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-9042b9663d88
+                  name: heat-conf-3c5f668cefb5
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -680,7 +680,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-9042b9663d88
+                  name: heat-conf-3c5f668cefb5
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -974,7 +974,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-9042b9663d88
+                      name: heat-conf-3c5f668cefb5
             - emptyDir: {}
               name: state
   schedule: 20 1 * * *
@@ -1181,7 +1181,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-9042b9663d88
+                      name: heat-conf-3c5f668cefb5
             - emptyDir: {}
               name: state
   schedule: 15 * * * *
@@ -2018,7 +2018,7 @@ metadata:
   name: heat-cfn-programs-21af8c95e2b1
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-9042b9663d88
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-3c5f668cefb5
 apiVersion: v1
 data:
   heat.conf: |
@@ -2072,6 +2072,8 @@ data:
     service_type = orchestration
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -2105,7 +2107,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-conf-9042b9663d88
+  name: heat-conf-3c5f668cefb5
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-connected-py-3b29902a4fbc
@@ -2423,6 +2425,8 @@ data:
     service_type = orchestration
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

@@ -225,7 +225,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-4e14a516fe5d
+                  name: keystone-conf-cb7a64f22fec
         - name: credential-keys
           secret:
             defaultMode: 288
@@ -501,7 +501,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: keystone-conf-4e14a516fe5d
+                      name: keystone-conf-cb7a64f22fec
             - name: credential-keys
               secret:
                 defaultMode: 288
@@ -625,7 +625,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: keystone-conf-4e14a516fe5d
+                      name: keystone-conf-cb7a64f22fec
             - name: programs
               projected:
                 sources:
@@ -804,7 +804,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: keystone-conf-4e14a516fe5d
+                      name: keystone-conf-cb7a64f22fec
             - name: credential-keys
               secret:
                 defaultMode: 288
@@ -2076,7 +2076,7 @@ metadata:
   name: keystone-bootstrap-py-71ee6b9e967c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-conf-4e14a516fe5d
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-conf-cb7a64f22fec
 apiVersion: v1
 data:
   keystone.conf: |
@@ -2094,6 +2094,7 @@ data:
     enabled = true
     backend = oslo_cache.memcache_pool
     memcache_servers = cache-0.cache.openstack.svc:11211
+    memcache_dead_retry = 30
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
@@ -2124,7 +2125,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-conf-4e14a516fe5d
+  name: keystone-conf-cb7a64f22fec
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-709d8bd6abeb
@@ -2492,6 +2493,7 @@ data:
     enabled = true
     backend = oslo_cache.memcache_pool
     memcache_servers = cache-0.cache.openstack.svc:11211
+    memcache_dead_retry = 30
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true

@@ -421,7 +421,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-conf-f844f151e97d
+                  name: neutron-conf-4ab3f11331a2
               - configMap:
                   name: neutron-ml2-conf-ini-abcfecb09669
         - name: ovn
@@ -719,7 +719,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: neutron-conf-f844f151e97d
+                      name: neutron-conf-4ab3f11331a2
                   - configMap:
                       name: neutron-ml2-conf-ini-abcfecb09669
             - name: ovn
@@ -1304,7 +1304,7 @@ metadata:
   name: neutron-api-programs-1f9ddcb9a90e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-f844f151e97d
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-4ab3f11331a2
 apiVersion: v1
 data:
   neutron.conf: |
@@ -1358,6 +1358,8 @@ data:
     service_type = network
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1393,7 +1395,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-conf-f844f151e97d
+  name: neutron-conf-4ab3f11331a2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-job-config
@@ -1480,6 +1482,8 @@ data:
     service_type = network
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

@@ -442,7 +442,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-b25b2c655bea
+                  name: nova-conf-5fe3d990d9e7
               - configMap:
                   name: nova-compute-conf-6a70ba9ad6dc
         - hostPath:
@@ -1114,7 +1114,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-b25b2c655bea
+                  name: nova-conf-5fe3d990d9e7
               - configMap:
                   name: nova-api-conf-ce5838ed5f2c
         - name: programs
@@ -1402,7 +1402,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-b25b2c655bea
+                  name: nova-conf-5fe3d990d9e7
               - configMap:
                   name: nova-api-conf-ce5838ed5f2c
         - name: programs
@@ -1585,7 +1585,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-b25b2c655bea
+                  name: nova-conf-5fe3d990d9e7
         - name: console-certificates
           secret:
             defaultMode: 288
@@ -1920,7 +1920,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-b25b2c655bea
+                  name: nova-conf-5fe3d990d9e7
         - name: programs
           projected:
             sources:
@@ -2255,7 +2255,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-b25b2c655bea
+                  name: nova-conf-5fe3d990d9e7
               - configMap:
                   name: nova-scheduler-conf-5fd39041693f
         - name: programs
@@ -2638,7 +2638,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-b25b2c655bea
+                      name: nova-conf-5fe3d990d9e7
             - emptyDir: {}
               name: state
   schedule: 17 3 * * *
@@ -2882,7 +2882,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-b25b2c655bea
+                      name: nova-conf-5fe3d990d9e7
             - name: programs
               projected:
                 sources:
@@ -5066,7 +5066,7 @@ metadata:
   name: nova-compute-programs-b8817ce8dd12
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-b25b2c655bea
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-5fe3d990d9e7
 apiVersion: v1
 data:
   nova.conf: |
@@ -5108,6 +5108,7 @@ data:
     enabled = true
     backend = oslo_cache.memcache_pool
     memcache_servers = cache-0.cache.openstack.svc:11211
+    memcache_dead_retry = 30
 
     [keystone_authtoken]
     auth_type = password
@@ -5122,6 +5123,8 @@ data:
     service_type = compute
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -5215,7 +5218,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-conf-b25b2c655bea
+  name: nova-conf-5fe3d990d9e7
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-connected-py-3b29902a4fbc
@@ -5509,6 +5512,7 @@ data:
     enabled = true
     backend = oslo_cache.memcache_pool
     memcache_servers = cache-0.cache.openstack.svc:11211
+    memcache_dead_retry = 30
 
     [keystone_authtoken]
     auth_type = password
@@ -5523,6 +5527,8 @@ data:
     service_type = compute
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

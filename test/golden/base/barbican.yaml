@@ -232,7 +232,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-conf-e7d1c645f0d7
+                  name: barbican-conf-f50e789788ca
         - name: kek
           secret:
             defaultMode: 288
@@ -466,7 +466,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: barbican-conf-e7d1c645f0d7
+                      name: barbican-conf-f50e789788ca
             - name: programs
               projected:
                 sources:
@@ -1083,7 +1083,7 @@ metadata:
   name: barbican-api-programs-6aa84cfeb14a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-conf-e7d1c645f0d7
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-conf-f50e789788ca
 apiVersion: v1
 data:
   barbican.conf: |
@@ -1110,6 +1110,8 @@ data:
     service_type = key-manager
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1134,7 +1136,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-conf-e7d1c645f0d7
+  name: barbican-conf-f50e789788ca
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-job-config
@@ -1164,6 +1166,8 @@ data:
     service_type = key-manager
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

@@ -347,7 +347,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-d54d002e6345
+                  name: cinder-conf-0b289a9d638e
         - name: programs
           projected:
             sources:
@@ -542,7 +542,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-d54d002e6345
+                  name: cinder-conf-0b289a9d638e
         - name: programs
           projected:
             sources:
@@ -813,7 +813,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: cinder-conf-d54d002e6345
+                      name: cinder-conf-0b289a9d638e
             - emptyDir: {}
               name: state
   schedule: 50 1 * * *
@@ -1052,7 +1052,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: cinder-conf-d54d002e6345
+                      name: cinder-conf-0b289a9d638e
             - name: programs
               projected:
                 sources:
@@ -2071,7 +2071,7 @@ metadata:
   name: cinder-api-programs-6aa84cfeb14a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-d54d002e6345
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-0b289a9d638e
 apiVersion: v1
 data:
   cinder.conf: |
@@ -2118,6 +2118,8 @@ data:
     service_type = volumev3
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -2169,7 +2171,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-conf-d54d002e6345
+  name: cinder-conf-0b289a9d638e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-connected-py-3b29902a4fbc
@@ -2309,6 +2311,8 @@ data:
     service_type = volumev3
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

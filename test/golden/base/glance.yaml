@@ -234,7 +234,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-conf-7385c378a054
+                  name: glance-api-conf-7e766745ab26
         - name: images
           persistentVolumeClaim:
             claimName: glance-images
@@ -487,7 +487,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: glance-api-conf-7385c378a054
+                      name: glance-api-conf-7e766745ab26
             - emptyDir: {}
               name: state
   schedule: 50 2 * * *
@@ -1302,7 +1302,7 @@ spec:
               - configMap:
                   name: glance-register-programs-640e6e76e585
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-conf-7385c378a054
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-conf-7e766745ab26
 apiVersion: v1
 data:
   glance-api.conf: |
@@ -1354,6 +1354,8 @@ data:
     service_type = image
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1402,7 +1404,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-api-conf-7385c378a054
+  name: glance-api-conf-7e766745ab26
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-7900212222dd
@@ -1605,6 +1607,8 @@ data:
     service_type = image
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

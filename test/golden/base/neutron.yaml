@@ -423,7 +423,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-conf-1179f044ef32
+                  name: neutron-conf-6696bb5ad3b0
               - configMap:
                   name: neutron-ml2-conf-ini-dc1cf265c37e
         - name: ovn
@@ -721,7 +721,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: neutron-conf-1179f044ef32
+                      name: neutron-conf-6696bb5ad3b0
                   - configMap:
                       name: neutron-ml2-conf-ini-dc1cf265c37e
             - name: ovn
@@ -1306,7 +1306,7 @@ metadata:
   name: neutron-api-programs-1f9ddcb9a90e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-1179f044ef32
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-6696bb5ad3b0
 apiVersion: v1
 data:
   neutron.conf: |
@@ -1360,6 +1360,8 @@ data:
     service_type = network
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1395,7 +1397,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-conf-1179f044ef32
+  name: neutron-conf-6696bb5ad3b0
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-job-config
@@ -1482,6 +1484,8 @@ data:
     service_type = network
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

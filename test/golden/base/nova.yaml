@@ -488,7 +488,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-93d5c00c3d13
+                  name: nova-conf-e92c04587a48
               - configMap:
                   name: nova-compute-conf-27c1cfe6afb2
         - hostPath:
@@ -1188,7 +1188,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-93d5c00c3d13
+                  name: nova-conf-e92c04587a48
               - configMap:
                   name: nova-api-conf-ce5838ed5f2c
         - name: programs
@@ -1476,7 +1476,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-93d5c00c3d13
+                  name: nova-conf-e92c04587a48
               - configMap:
                   name: nova-api-conf-ce5838ed5f2c
         - name: programs
@@ -1659,7 +1659,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-93d5c00c3d13
+                  name: nova-conf-e92c04587a48
         - name: console-certificates
           secret:
             defaultMode: 288
@@ -2002,7 +2002,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-93d5c00c3d13
+                  name: nova-conf-e92c04587a48
         - name: programs
           projected:
             sources:
@@ -2337,7 +2337,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-93d5c00c3d13
+                  name: nova-conf-e92c04587a48
               - configMap:
                   name: nova-scheduler-conf-84fc0f6a9913
         - name: programs
@@ -2720,7 +2720,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-93d5c00c3d13
+                      name: nova-conf-e92c04587a48
             - emptyDir: {}
               name: state
   schedule: 17 3 * * *
@@ -2966,7 +2966,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-93d5c00c3d13
+                      name: nova-conf-e92c04587a48
             - name: programs
               projected:
                 sources:
@@ -5331,7 +5331,7 @@ metadata:
   name: nova-compute-programs-9b6ac2ac25f4
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-93d5c00c3d13
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-e92c04587a48
 apiVersion: v1
 data:
   nova.conf: |
@@ -5372,6 +5372,7 @@ data:
     enabled = true
     backend = oslo_cache.memcache_pool
     memcache_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_dead_retry = 30
 
     [keystone_authtoken]
     auth_type = password
@@ -5386,6 +5387,8 @@ data:
     service_type = compute
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -5479,7 +5482,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-conf-93d5c00c3d13
+  name: nova-conf-e92c04587a48
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-connected-py-3b29902a4fbc
@@ -5772,6 +5775,7 @@ data:
     enabled = true
     backend = oslo_cache.memcache_pool
     memcache_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_dead_retry = 30
 
     [keystone_authtoken]
     auth_type = password
@@ -5786,6 +5790,8 @@ data:
     service_type = compute
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

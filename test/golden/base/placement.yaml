@@ -228,7 +228,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: placement-conf-f1d118768745
+                  name: placement-conf-ab4aee31b713
         - name: programs
           projected:
             sources:
@@ -776,7 +776,7 @@ metadata:
   name: placement-api-programs-6aa84cfeb14a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-conf-f1d118768745
+# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-conf-ab4aee31b713
 apiVersion: v1
 data:
   placement.conf: |
@@ -802,6 +802,8 @@ data:
     service_type = placement
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -820,7 +822,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-conf-f1d118768745
+  name: placement-conf-ab4aee31b713
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-job-config
@@ -849,6 +851,8 @@ data:
     service_type = placement
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

@@ -247,7 +247,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-conf-b3cbf62b59d9
+                  name: blazar-conf-2663d78b5cb5
         - name: programs
           projected:
             sources:
@@ -434,7 +434,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-conf-b3cbf62b59d9
+                  name: blazar-conf-2663d78b5cb5
         - name: programs
           projected:
             sources:
@@ -1306,7 +1306,7 @@ metadata:
   name: blazar-api-programs-7e5006c3789f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-conf-b3cbf62b59d9
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-conf-2663d78b5cb5
 apiVersion: v1
 data:
   blazar.conf: |
@@ -1357,6 +1357,8 @@ data:
     service_type = reservation
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1375,7 +1377,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-conf-b3cbf62b59d9
+  name: blazar-conf-2663d78b5cb5
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-job-config
@@ -1429,6 +1431,8 @@ data:
     service_type = reservation
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

@@ -248,7 +248,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-conf-7ef6c15bf14d
+                  name: cloudkitty-conf-ba470c0d5040
               - configMap:
                   name: cloudkitty-api-paste-ini-d61fdc858337
               - configMap:
@@ -447,7 +447,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-conf-7ef6c15bf14d
+                  name: cloudkitty-conf-ba470c0d5040
               - configMap:
                   name: cloudkitty-metrics-yml-eeccd7d8e53e
         - name: programs
@@ -721,7 +721,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: cloudkitty-conf-7ef6c15bf14d
+                      name: cloudkitty-conf-ba470c0d5040
                   - configMap:
                       name: cloudkitty-api-paste-ini-d61fdc858337
                   - configMap:
@@ -1542,7 +1542,7 @@ metadata:
   name: cloudkitty-api-programs-6aa84cfeb14a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-conf-7ef6c15bf14d
+# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-conf-ba470c0d5040
 apiVersion: v1
 data:
   cloudkitty.conf: |
@@ -1585,6 +1585,8 @@ data:
     service_type = rating
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1633,7 +1635,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-conf-7ef6c15bf14d
+  name: cloudkitty-conf-ba470c0d5040
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-job-config
@@ -1679,6 +1681,8 @@ data:
     service_type = rating
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

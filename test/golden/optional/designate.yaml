@@ -288,7 +288,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-f284a5ecc5db
+                  name: designate-conf-88bcacc2f804
         - name: programs
           projected:
             sources:
@@ -479,7 +479,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-f284a5ecc5db
+                  name: designate-conf-88bcacc2f804
         - emptyDir: {}
           name: state
 ---
@@ -658,7 +658,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-f284a5ecc5db
+                  name: designate-conf-88bcacc2f804
         - name: programs
           projected:
             sources:
@@ -990,7 +990,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-f284a5ecc5db
+                  name: designate-conf-88bcacc2f804
         - name: programs
           projected:
             sources:
@@ -1174,7 +1174,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-f284a5ecc5db
+                  name: designate-conf-88bcacc2f804
               - configMap:
                   name: designate-pool-json-e746d719f7ea
         - name: programs
@@ -1758,7 +1758,7 @@ metadata:
   name: designate-api-programs-6aa84cfeb14a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-conf-f284a5ecc5db
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-conf-88bcacc2f804
 apiVersion: v1
 data:
   designate.conf: |
@@ -1801,6 +1801,8 @@ data:
     service_type = dns
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1838,7 +1840,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-conf-f284a5ecc5db
+  name: designate-conf-88bcacc2f804
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-connected-py-3b29902a4fbc
@@ -2076,6 +2078,8 @@ data:
     service_type = dns
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

@@ -230,7 +230,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-api-conf-722613035d14
+                  name: freezer-api-conf-82c5332872f3
         - name: programs
           projected:
             sources:
@@ -467,7 +467,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: freezer-api-conf-722613035d14
+                      name: freezer-api-conf-82c5332872f3
             - name: programs
               projected:
                 sources:
@@ -835,7 +835,7 @@ spec:
               - configMap:
                   name: freezer-register-programs-91539668400c
 ---
-# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-conf-722613035d14
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-conf-82c5332872f3
 apiVersion: v1
 data:
   freezer-api.conf: |
@@ -861,6 +861,8 @@ data:
     service_type = backup
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -883,7 +885,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-api-conf-722613035d14
+  name: freezer-api-conf-82c5332872f3
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-aad2e6a89644
@@ -1116,6 +1118,8 @@ data:
     service_type = backup
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

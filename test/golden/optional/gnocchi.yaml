@@ -230,7 +230,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-conf-43644989296f
+                  name: gnocchi-conf-fef831ee1890
         - name: measures
           persistentVolumeClaim:
             claimName: gnocchi-measures
@@ -415,7 +415,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-conf-43644989296f
+                  name: gnocchi-conf-fef831ee1890
         - name: measures
           persistentVolumeClaim:
             claimName: gnocchi-measures
@@ -686,7 +686,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: gnocchi-conf-43644989296f
+                      name: gnocchi-conf-fef831ee1890
             - name: programs
               projected:
                 sources:
@@ -1386,7 +1386,7 @@ metadata:
   name: gnocchi-api-programs-6aa84cfeb14a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-conf-43644989296f
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-conf-fef831ee1890
 apiVersion: v1
 data:
   gnocchi.conf: |
@@ -1412,6 +1412,8 @@ data:
     service_type = metric
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1438,7 +1440,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-conf-43644989296f
+  name: gnocchi-conf-fef831ee1890
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-connected-py-3b29902a4fbc
@@ -1557,6 +1559,8 @@ data:
     service_type = metric
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

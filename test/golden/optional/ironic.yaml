@@ -265,7 +265,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-conf-fa409e74f2bf
+                  name: ironic-conf-daefa0fc54fc
         - name: programs
           projected:
             sources:
@@ -608,7 +608,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-conf-fa409e74f2bf
+                  name: ironic-conf-daefa0fc54fc
         - name: programs
           projected:
             sources:
@@ -1499,7 +1499,7 @@ metadata:
   name: ironic-api-programs-f3c58d807df5
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-conf-fa409e74f2bf
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-conf-daefa0fc54fc
 apiVersion: v1
 data:
   ironic.conf: |
@@ -1552,6 +1552,8 @@ data:
     service_type = baremetal
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1633,7 +1635,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-conf-fa409e74f2bf
+  name: ironic-conf-daefa0fc54fc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-connected-py-3b29902a4fbc
@@ -1779,6 +1781,8 @@ data:
     service_type = baremetal
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

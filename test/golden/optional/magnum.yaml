@@ -253,7 +253,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-conf-1320214f9f2d
+                  name: magnum-conf-f0dea0a0a81d
         - name: programs
           projected:
             sources:
@@ -445,7 +445,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-conf-1320214f9f2d
+                  name: magnum-conf-f0dea0a0a81d
         - name: programs
           projected:
             sources:
@@ -1265,7 +1265,7 @@ metadata:
   name: magnum-conductor-programs-1bffeedb1e7f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conf-1320214f9f2d
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conf-f0dea0a0a81d
 apiVersion: v1
 data:
   magnum.conf: |
@@ -1308,6 +1308,8 @@ data:
     service_type = container-infra
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1377,7 +1379,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-conf-1320214f9f2d
+  name: magnum-conf-f0dea0a0a81d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-job-config
@@ -1423,6 +1425,8 @@ data:
     service_type = container-infra
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

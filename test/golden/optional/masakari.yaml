@@ -455,7 +455,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-conf-1bbd1aeb687a
+                  name: masakari-conf-6ad11b2bba73
               - configMap:
                   name: masakari-masakarimonitors-conf-870a4d806638
               - configMap:
@@ -638,7 +638,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-conf-1bbd1aeb687a
+                  name: masakari-conf-6ad11b2bba73
               - configMap:
                   name: masakari-masakarimonitors-conf-870a4d806638
         - name: programs
@@ -821,7 +821,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-conf-1bbd1aeb687a
+                  name: masakari-conf-6ad11b2bba73
               - configMap:
                   name: masakari-masakarimonitors-conf-870a4d806638
         - name: programs
@@ -1068,7 +1068,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: masakari-conf-1bbd1aeb687a
+                      name: masakari-conf-6ad11b2bba73
                   - configMap:
                       name: masakari-masakarimonitors-conf-870a4d806638
             - emptyDir: {}
@@ -1607,7 +1607,7 @@ metadata:
   name: masakari-api-programs-6aa84cfeb14a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-1bbd1aeb687a
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-6ad11b2bba73
 apiVersion: v1
 data:
   masakari.conf: |
@@ -1658,6 +1658,8 @@ data:
     service_type = instance-ha
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1673,7 +1675,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-conf-1bbd1aeb687a
+  name: masakari-conf-6ad11b2bba73
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-connected-py-3b29902a4fbc
@@ -2039,6 +2041,8 @@ data:
     service_type = instance-ha
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

@@ -323,7 +323,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-conf-af3040ef4e64
+                  name: octavia-conf-3937d00fafa2
               - configMap:
                   name: octavia-policy-yaml-36f8e7e749ea
         - name: ovn
@@ -524,7 +524,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-conf-af3040ef4e64
+                  name: octavia-conf-3937d00fafa2
         - name: programs
           projected:
             sources:
@@ -1127,7 +1127,7 @@ metadata:
   name: octavia-api-programs-caa79f831b32
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-conf-af3040ef4e64
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-conf-3937d00fafa2
 apiVersion: v1
 data:
   octavia.conf: |
@@ -1153,6 +1153,8 @@ data:
     service_type = load-balancer
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1204,7 +1206,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-conf-af3040ef4e64
+  name: octavia-conf-3937d00fafa2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-connected-py-3b29902a4fbc
@@ -1323,6 +1325,8 @@ data:
     service_type = load-balancer
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

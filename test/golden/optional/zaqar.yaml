@@ -251,7 +251,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: zaqar-conf-beaabc468055
+                  name: zaqar-conf-a30e56d579ea
         - name: programs
           projected:
             sources:
@@ -1189,7 +1189,7 @@ metadata:
   name: zaqar-api-programs-7421ad3bd4f8
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-conf-beaabc468055
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-conf-a30e56d579ea
 apiVersion: v1
 data:
   zaqar.conf: |
@@ -1210,6 +1210,8 @@ data:
     service_type = messaging
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
@@ -1232,7 +1234,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-conf-beaabc468055
+  name: zaqar-conf-a30e56d579ea
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-job-config
@@ -1256,6 +1258,8 @@ data:
     service_type = messaging
     http_connect_timeout = 8
     memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true

@@ -56,6 +56,7 @@ test("the cache is one pool of all servers", () => {
     enabled: true,
     backend: "oslo_cache.memcache_pool",
     memcache_servers: alone.cache.servers,
+    memcache_dead_retry: 30,
   });
 });
 
