@@ -207,11 +207,12 @@ export function horizon({
             default: {
               BACKEND: "django.core.cache.backends.memcached.PyMemcacheCache",
               LOCATION: cache.servers,
-              // A server that is away is left out at once, by each thread for itself, and asked again after so many
-              // seconds: whoever had a session there logs in again each time.
               OPTIONS: {
                 ...{ ignore_exc: true, connect_timeout: 2, timeout: 2 },
-                ...{ retry_attempts: 0, dead_timeout: 300 },
+                // A failed pod never leaves the hash ring, or threads would disagree on where a session is.
+                // Django tries new session keys until one maps to a running pod.
+                retry_attempts: 1_000_000_000,
+                retry_timeout: 10,
               },
             },
             // Each pod's own. With those of a pod that has other panels, it would not find its compressed files.

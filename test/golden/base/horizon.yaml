@@ -275,7 +275,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-local-settings-py-dadfb0d6cf21
+                  name: horizon-local-settings-py-5229b161599e
               - configMap:
                   name: horizon-heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -632,7 +632,7 @@ metadata:
   name: horizon-heat-policy-yaml-39d75b590d1b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-dadfb0d6cf21
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-5229b161599e
 apiVersion: v1
 data:
   local_settings.py: |
@@ -662,8 +662,8 @@ data:
                 "ignore_exc": True,
                 "connect_timeout": 2,
                 "timeout": 2,
-                "retry_attempts": 0,
-                "dead_timeout": 300,
+                "retry_attempts": 1000000000,
+                "retry_timeout": 10,
             },
         },
         "template_fragments": {
@@ -719,7 +719,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-local-settings-py-dadfb0d6cf21
+  name: horizon-local-settings-py-5229b161599e
   namespace: openstack
 ---
 # kubernetes:core/v1:Service horizon-chart/Service/openstack/horizon-dashboard
