@@ -1,4 +1,5 @@
 import { messageOf } from "../lib/error";
+import { withCloudLock } from "./cloud-lock";
 import { type JsonOption, UsageError } from "./command";
 import { type Findings, findOrphans, type Orphan } from "./orphans/find";
 import { printJson, withLogOnStderr, withProgress } from "./output";
@@ -57,6 +58,10 @@ async function removeOrphans(findings: Findings, yes = false): Promise<Orphan[]>
     requireTerminal("pass --yes");
     if (!(await confirm("Delete them?"))) return [];
   }
+  return withCloudLock("orphans --remove", () => removeListed(listed));
+}
+
+async function removeListed(listed: string[]): Promise<Orphan[]> {
   // The prompt may have been open for long.
   const current = removable(await search());
   const removed: Orphan[] = [];

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { UserError } from "../../lib/error";
 import { pointName, restorable } from "../../settings/backup";
 import { textOf } from "../backup";
+import { withCloudLock } from "../cloud-lock";
 import { UsageError } from "../command";
 import { settingsOf } from "../images/stack";
 import type { CronJob } from "../jobs";
@@ -43,9 +44,18 @@ async function restore(asked: string | undefined, options: RestoreOptions): Prom
         remedy: "genestack restore latest, or a name from `genestack backup list`",
       },
     );
-  const { yes = false, allowChanges } = options;
   const services = options.services === undefined ? undefined : readServices(options.services);
   const target = await findTarget(await chooseStack(options.stack));
+  return withCloudLock(`restore ${asked}`, () => restoreTarget(target, asked, services, options));
+}
+
+async function restoreTarget(
+  target: Target,
+  asked: string,
+  services: string[] | undefined,
+  options: RestoreOptions,
+): Promise<Restored | undefined> {
+  const { yes = false, allowChanges } = options;
   if (target.moves) await announceMove(target, services);
   const schedule = await findSchedule();
   const request = await announceRestore(target, schedule, asked, services);

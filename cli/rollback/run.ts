@@ -1,3 +1,4 @@
+import { withCloudLock } from "../cloud-lock";
 import { UsageError } from "../command";
 import { withResult } from "../output";
 import { reconcile } from "../restore/reconcile";
@@ -5,7 +6,7 @@ import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
 import type { UpdateOptions } from "../update/options";
 import { requireTerminal } from "../update/prompt";
-import { findTarget } from "../update/target";
+import { findTarget, type Target } from "../update/target";
 import { deleteJobs, suspendJobs } from "./migrations";
 import { prepareRollback } from "./prepare";
 
@@ -20,13 +21,21 @@ export const runRollback = (number: string, options: UpdateOptions): Promise<num
   withResult(options, () => rollBack(number, options));
 
 async function rollBack(number: string, options: UpdateOptions): Promise<RolledBack | undefined> {
-  const { yes = false, allowChanges } = options;
   if (!/^[1-9]\d*$/.test(number))
     throw new UsageError(`"${number}" is not the number of an update`, {
       remedy: "genestack history",
     });
   const target = await findTarget(await chooseStack(options.stack));
-  const { text, edit, baseline, newerJobs, backup } = await prepareRollback(target, Number(number));
+  return withCloudLock(`rollback ${number}`, () => rollBackTarget(target, Number(number), options));
+}
+
+async function rollBackTarget(
+  target: Target,
+  update: number,
+  options: UpdateOptions,
+): Promise<RolledBack | undefined> {
+  const { yes = false, allowChanges } = options;
+  const { text, edit, baseline, newerJobs, backup } = await prepareRollback(target, update);
   console.log(text);
   if (!yes) requireTerminal("pass --yes");
   const change = {
@@ -38,5 +47,5 @@ async function rollBack(number: string, options: UpdateOptions): Promise<RolledB
   if (!(await applyChange(target, change, options))) return undefined;
   await deleteJobs(newerJobs);
   if (backup) await reconcile();
-  return { stack: target.stack, update: Number(number), backup: backup ?? null };
+  return { stack: target.stack, update, backup: backup ?? null };
 }

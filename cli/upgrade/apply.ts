@@ -5,6 +5,7 @@ import { releaseWarnings } from "../../components/preflight/releases";
 import { UserError } from "../../lib/error";
 import type { UpgradeStep } from "../../releases/upgrades";
 import { backup } from "../backup";
+import { withCloudLock } from "../cloud-lock";
 import { UsageError } from "../command";
 import { paint, withProgress } from "../output";
 import { consequencesOf } from "../plan/consequences";
@@ -43,6 +44,15 @@ interface Stage {
 export async function applyUpgrade(release: string, options: ApplyOptions): Promise<Upgraded | undefined> {
   const checkHealth = healthCheck(options);
   const target = await findCloud(await chooseStack(options.stack));
+  return withCloudLock(`upgrade ${release}`, () => upgradeTarget(target, release, checkHealth, options));
+}
+
+async function upgradeTarget(
+  target: Target,
+  release: string,
+  checkHealth: () => Promise<void>,
+  options: ApplyOptions,
+): Promise<Upgraded | undefined> {
   const { stack } = target;
   const original = readFileSync(target.file, "utf8");
   const upgrade = await draftUpgrade(stack, original, release);

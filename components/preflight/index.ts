@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { requireUnlocked } from "../../lib/cloud-lock";
 import { UserError } from "../../lib/error";
 import { kubectlWith, NoCluster } from "../../lib/kubectl";
 import type { Spec } from "../../settings/footprints";
@@ -53,7 +54,11 @@ export async function preflight(
   // A cloud that runs has been told.
   if (isFirst && findings.length > 0)
     void pulumi.log.warn(`some requirements are not met: ${textOf(findings)}`);
-  if (cluster && !pulumi.runtime.isDryRun()) await awaitRunningJobs(kubectlWith(flags, 60));
+  if (cluster && !pulumi.runtime.isDryRun()) {
+    const kubectl = kubectlWith(flags, 60);
+    await requireUnlocked(kubectl, (message) => void pulumi.log.warn(message));
+    await awaitRunningJobs(kubectl);
+  }
   return cluster;
 }
 

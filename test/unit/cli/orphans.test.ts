@@ -13,6 +13,8 @@ const stubs = {
   kubectl: `#!/bin/sh
 cd "$(dirname "$0")"
 [ "$1" != config ] || exit
+[ "$2" != lease ] || exec sed "s/RENEWED/$$/" lease.json
+[ "$1" != create ] || exit 0
 [ "$1" != get ] || exec cat pods.json
 [ ! -e "$3.down" ] || { echo "container not found" >&2; exit 1; }
 export POD="$3" OS_DATABASE__CONNECTION=url OS_API_DATABASE__CONNECTION=url
@@ -90,6 +92,7 @@ beforeEach(() => {
     mkdirSync(join(folder, directory), { recursive: true });
   for (const [file, text] of Object.entries(stubs)) write(file, text);
   write("pods.json", JSON.stringify({ items: pods }));
+  write("lease.json");
   write("records", id(0));
   process.env.PATH = `${folder}:${PATH}`;
 });
@@ -165,6 +168,14 @@ test("What gets a record after it was listed is not removed", { skip }, async ()
   const { code, out } = await run("orphans", "--remove", "--yes");
   assert.deepEqual([code, existsSync(join(folder, "glance/images", id(1)))], [1, true]);
   assert.match(out, /^Skipped image/m);
+});
+
+test("Nothing is removed while another command holds the cloud's lock", { skip }, async () => {
+  write(`glance/images/${id(1)}`);
+  const spec = { holderIdentity: "a restore", leaseDurationSeconds: 60 };
+  write("lease.json", JSON.stringify({ metadata: { resourceVersion: "RENEWED" }, spec }));
+  await assert.rejects(run("orphans", "--remove", "--yes"), /the cloud is locked/);
+  assert.deepEqual(filesIn("glance/images"), [id(1)]);
 });
 
 test("A running restore, a cluster without a cloud and wrong arguments are refused", async (context) => {

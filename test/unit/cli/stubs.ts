@@ -76,6 +76,10 @@ export const state = {
 export const config = { footprint: "aio", domain: "192.0.2.1" };
 
 const kubectl = `[ "$1" = --context=dfw ] && shift || [ "$1" = config ] || { echo "no --context" >&2; exit 1; }
+case "$*" in
+  "get lease"*) exec sed "s/RENEWED/$$/" lease ;;
+  "replace "*|"patch lease"*) printf '%s %s\\n' "$*" "$(cat)" >>locks; exit ;;
+esac
 echo "kubectl $*" >>calls
 . ./fault
 case "$*" in
@@ -132,6 +136,8 @@ export function useStubs(): void {
     giveLines(point);
     const answers = {
       calls: "",
+      locks: "",
+      lease: { metadata: { resourceVersion: "1" }, spec: {} },
       rows: "",
       versions: "",
       template: "",
