@@ -7,6 +7,7 @@ import { readClusterDomains } from "./domain";
 import type { Finding } from "./finding";
 import { instanceDiskFindings } from "./instance-disks";
 import { type NetworkPlugin, networkPluginOf } from "./network-plugin";
+import { readReadyOvnReplicas } from "./ovn";
 import { isMigration, type Migration, migrationsOf } from "./tables";
 
 /** What there is on a cluster before anything is applied to it. */
@@ -42,6 +43,8 @@ export interface Cluster {
   migrations: Migration[];
   /** All Jobs of the cloud. */
   jobs?: KubeObject[];
+  /** Names of the ready pods of OVN's databases. */
+  readyOvnReplicas?: string[];
   /** Problems with `genestack:ceph`. They are found while reading, so that no keyring is kept. */
   ceph?: Finding[];
   /** Whether we may make definitions and roles, as only an administrator of the cluster may. */
@@ -74,6 +77,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     pending,
     backupKeys,
     jobs,
+    readyOvnReplicas,
     prometheusOperator,
     may,
   ] = await Promise.all([
@@ -100,6 +104,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     apis.includes("cert-manager.io") ? readPending(kubectl) : {},
     backup.target?.type === "s3" ? keysIn(kubectl, backup.target.secret) : [],
     items(kubectl, "jobs", "--namespace=openstack", "--selector=app.kubernetes.io/part-of=genestack"),
+    readReadyOvnReplicas(kubectl),
     monitoring.enabled && apis.includes("monitoring.coreos.com")
       ? readPrometheusOperator(kubectl)
       : undefined,
@@ -126,6 +131,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
       ...(await keyringFindings(settings, kubectl)),
       ...(await instanceDiskFindings(settings, daemonSets, kubectl)),
     ],
+    readyOvnReplicas,
     prometheusOperator,
     mayManage: may.trim() === "yes",
   };

@@ -9,6 +9,7 @@ import { imageFindings } from "./images";
 import { checkMonitoring } from "./monitoring";
 import { checkNetworkPlugin } from "./network-plugin";
 import { checkNodes } from "./nodes";
+import { checkOvnScaleDown } from "./ovn";
 import { checkStorage } from "./storage";
 import { checkTables, checkUpgradePaths } from "./tables";
 
@@ -25,6 +26,7 @@ export async function findingsOn(cluster: Cluster, chosen: Spec): Promise<Findin
     ...(cluster.ceph ?? []),
     ...checkTables(cluster.migrations, settings),
     ...checkUpgradePaths(cluster.migrations, settings),
+    ...checkOvnScaleDown(cluster.readyOvnReplicas ?? [], chosen),
     ...checkNodes(cluster, chosen),
     ...checkDomain(cluster, settings),
     ...checkNetworkPlugin(cluster, chosen),

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { apiAs } from "../support/api";
-import { eventually, kubectl, namespace, pulumi, up } from "../support/cloud";
+import { eventually, kubectl, kubectlJson, namespace, pulumi, up } from "../support/cloud";
 import { skipCheckpoints } from "../support/operator";
 import { nbctl } from "../support/ovn";
 
@@ -68,4 +68,18 @@ test("The first replicas rejoin their clusters after the loss of their volumes",
   await kubectl("delete", "-n", namespace, ...lost);
   await untilMembers(3);
   await assertWorking();
+});
+
+test("The preview refuses one replica while the first one is down", async (context) => {
+  const [{ metadata }] = (await kubectlJson("get", "nodes")).items;
+  await kubectl("cordon", metadata.name);
+  context.after(async () => {
+    await kubectl("uncordon", metadata.name);
+    await untilMembers(3);
+    await kubectl("wait", "-n", namespace, "--for=condition=Ready", "--timeout=100s", "pod/ovn-nb-0");
+  });
+  await kubectl("delete", "-n", namespace, "pod/ovn-nb-0");
+  const { code, stdout, stderr } = await pulumi(["preview"], replicas(1));
+  assert.notEqual(code, 0);
+  assert.match(stdout + stderr, /only the data of ovn-nb-0, which is not ready/);
 });

@@ -139,6 +139,17 @@ test("In `aio` one node runs servers, for one node has their volumes", async () 
   assert.deepEqual(await whats(["a", "b"], { compute: { driver: "libvirt", nodes: { name: "b" } } }), []);
 });
 
+test("OVN is not scaled down to a first replica that is behind the others", async () => {
+  const check = (readyOvnReplicas, servers = 1) =>
+    findings({ readyOvnReplicas }, { neutron: { ovn: { servers } } });
+  const [found, ...others] = await check(["ovn-nb-1", "ovn-nb-2", "ovn-sb-0", "ovn-sb-1"]);
+  assert.match(found.what, /only the data of ovn-nb-0, which is not ready/);
+  assert.deepEqual([found.blocks, others], ["every update", []]);
+  assert.deepEqual(await check(["ovn-nb-1", "ovn-nb-2"], 3), []);
+  assert.deepEqual(await check(["ovn-nb-0", "ovn-nb-1"]), []);
+  assert.deepEqual(await check([]), [], "a cluster without a quorum recovers this way");
+});
+
 test("Images in files may have a class of their own", async () => {
   const disks = storageClass("disks", { provisioner: "rbd.csi.ceph.com" });
   const files = storageClass("files", { metadata: { name: "files" } });
