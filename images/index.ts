@@ -1,5 +1,8 @@
+import { join } from "node:path";
 import { UserError } from "../lib/error";
 import { inPairs } from "../lib/pairs";
+import { project } from "../lib/paths";
+import { run } from "../lib/run";
 import { debianImage } from "./debian-image";
 import { type DebianImage, debianImages, type ProgramImage, programImages, registry } from "./definitions";
 import { programImage } from "./program-image";
@@ -16,6 +19,8 @@ export interface ImageArchive {
 /** Builds the images of the references that are of this registry, or finds them in the cache. */
 export async function buildImages(references: string[]): Promise<ImageArchive[]> {
   const images = imagesToBuild(references);
+  if (images.some((image) => !("program" in image)))
+    await run("sh", [join(project, "lib/prerequisites.sh"), "images"], { inherit: "stderr" });
   const programs = images.flatMap((image) => ("program" in image ? image.program : []));
   // One at a time: Go programs share most packages, which concurrent builds would compile twice.
   for (const program of programs) await buildGo(program);

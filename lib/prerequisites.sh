@@ -1,6 +1,6 @@
 #!/bin/sh
 # Debian packages for what is asked for: `tools`, a `node` of the local cluster, what builds Python `packages` that come
-# as source, what builds `images` or copies them to a `registry`, the unit `tests`, and the `browser`, the `bare-metal`
+# as source, what builds `images` or copies them to a `registry`, all `tests`, and the `browser`, the `bare-metal`
 # machine, the `ceph-tests` and the `registry-server` of other tests. Installs only what is missing.
 set -eu
 
@@ -9,9 +9,9 @@ case $1 in
   node) packages="$packages conntrack containerd containernetworking-plugins docker-registry e2fsprogs iproute2 ipset iptables
 iputils-ping mmdebstrap nftables openssh-client openssl procps runc skopeo socat" ;;
   packages) packages="$packages gcc libc6-dev python3-dev" ;;
-  tests) packages="$packages openssl zstd" ;;
+  tests) packages="$packages curl openssl zstd" ;;
   browser) packages="$packages chromium-headless-shell fonts-liberation libnss3-tools" ;;
-  bare-metal) packages="$packages curl qemu-system-x86" ;;
+  bare-metal) packages="$packages qemu-system-x86" ;;
   ceph-tests) packages="$packages mmdebstrap qemu-utils" ;;
   images) packages="$packages mmdebstrap" ;;
   registry) packages="$packages skopeo" ;;

@@ -1,10 +1,7 @@
-import { join } from "node:path";
 import { buildImages } from "../../images";
 import { registry } from "../../images/definitions";
 import { buildProblems, refuseMachine } from "../../images/machine";
 import { UserError } from "../../lib/error";
-import { project } from "../../lib/paths";
-import { run } from "../../lib/run";
 import type { JsonOption, StackOption } from "../command";
 import { printJson, table, withLogOnStderr } from "../output";
 import { chooseStack } from "../stack";
@@ -36,7 +33,6 @@ export async function buildNamed(names: string[]): Promise<BuiltImage[]> {
   const references = names.map((name) => `${registry}/${name}`);
   const images = await withLogOnStderr(async () => {
     refuseMachine(await buildProblems());
-    await run("sh", [join(project, "lib/prerequisites.sh"), "images"]);
     return buildImages(references);
   });
   return images.map(({ reference, archive }) => ({ name: nameIn(registry, reference)!, archive }));

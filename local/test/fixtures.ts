@@ -1,6 +1,3 @@
-import { join } from "node:path";
-import { project } from "../../lib/paths";
-import { run } from "../../lib/run";
 import { serviceNames } from "../../settings/schema";
 import { withEmptyCluster } from "../empty-cluster";
 import { leastNodes, nodeCount } from "../node/node";
@@ -20,12 +17,7 @@ async function withCloud(stack: string, work: Work): Promise<void> {
 }
 
 export const fixtures: Record<Need, (work: Work) => Promise<void>> = {
-  nothing: async (work) => {
-    // Other users get a failure for each test that lacks one of these packages.
-    if (process.getuid?.() === 0)
-      await run("sh", [join(project, "lib", "prerequisites.sh"), "tests"], { inherit: true });
-    await work({});
-  },
+  nothing: (work) => work({}),
   tools: withTools,
   // Unless the file follows others that have a cloud.
   cloud: (work) => withCloud("aio", work),

@@ -1,5 +1,8 @@
+import { join } from "node:path";
 import { messageOf } from "../../lib/error";
+import { project } from "../../lib/paths";
 import { duration } from "../../lib/progress";
+import { run } from "../../lib/run";
 import { destroy, down } from "../down";
 import { lint } from "../lint";
 import { clusterRuns } from "../node";
@@ -42,6 +45,9 @@ async function runFiles(
 ): Promise<void> {
   const start = Date.now();
   const isLate = (): boolean => Date.now() > start + minutes * 60_000;
+  // Other users get a failure for each test that lacks one of these packages.
+  if (process.getuid?.() === 0)
+    await run("sh", [join(project, "lib", "prerequisites.sh"), "tests"], { inherit: true });
   const wasRunning = clusterRuns();
   const results = new Map<TestFile, Result>();
   const runGroup = async (group: TestFile[], env: Record<string, string>): Promise<void> => {

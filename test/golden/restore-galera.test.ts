@@ -13,7 +13,6 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { buildImages } from "../../images";
-import { project } from "../../lib/paths";
 import { run } from "../../lib/run";
 import { releasedBackup } from "../fixtures/backups/released";
 import { programs, python } from "../unit/scripts/python";
@@ -25,7 +24,6 @@ let observed: Record<string, string>;
 
 /** The image has one layer, which is its largest blob. */
 async function unpackImage(): Promise<string> {
-  await run("sh", [join(project, "lib/prerequisites.sh"), "images"]);
   const [image] = await buildImages(["genestack.local/mariadb:11.8"]);
   await run("tar", ["--extract", "--file", image!.archive], { cwd: folder });
   const blobs = readdirSync(join(folder, "blobs/sha256")).map((name) => join(folder, "blobs/sha256", name));

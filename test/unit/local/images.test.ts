@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { imagesToBuild } from "../../../images";
+import { buildImages, imagesToBuild } from "../../../images";
 import { debianImages, programImages, registry } from "../../../images/definitions";
 import { requirements } from "../../../lib/paths";
 import { images } from "../../../releases/images";
@@ -62,4 +63,19 @@ test("What the images need beside the services is in the lock of every release",
     const lock = readFileSync(join(requirements, `${python}.txt`), "utf8");
     for (const name of names) assert.match(lock, new RegExp(`^${name}==`, "m"), reference);
   }
+});
+
+test("A build asks for mmdebstrap itself, whatever ran before it", async (context) => {
+  // A user who is not root, on a machine without that package.
+  const folder = mkdtempSync(join(tmpdir(), "genestack-prerequisites-"));
+  const stubs = { id: "echo 1000", "dpkg-query": '[ "$4" = mmdebstrap ] || echo installed' };
+  for (const [name, script] of Object.entries(stubs))
+    writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  const { PATH } = process.env;
+  process.env.PATH = `${folder}:${PATH}`;
+  context.after(() => {
+    process.env.PATH = PATH;
+    rmSync(folder, { recursive: true });
+  });
+  await assert.rejects(buildImages([images(registry).haproxy]), /fix: apt-get install mmdebstrap$/);
 });
