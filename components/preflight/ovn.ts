@@ -16,7 +16,7 @@ export async function readReadyOvnReplicas(kubectl: Kubectl): Promise<string[]> 
 
 /**
  * A single replica keeps the data of the first one, and Kubernetes deletes the other volumes. Without any ready replica the
- * cluster has no quorum, and that step is how to recover.
+ * cluster has no quorum, and this may be the only way to recover it.
  */
 export function checkOvnScaleDown(ready: string[], { settings, footprint }: Spec): Finding[] {
   const { servers = footprint.ovn.servers } = settings.neutron.ovn;
