@@ -18,14 +18,8 @@ const lists = [
 ];
 const source = ["index.ts", "cli", "components", "images", "lib", "local", "policy", "releases", "settings"];
 
-/** Generated files, lock files, and scripts, whose comments cannot change without restarting pods. */
-const notChecked = [
-  "releases/catalogue/data",
-  "releases/catalogue/types",
-  "*.json",
-  "images/requirements",
-  "*/scripts/*",
-];
+/** Generated files and lock files. */
+const notChecked = ["releases/catalogue/data", "releases/catalogue/types", "*.json", "images/requirements"];
 
 for (const service of removed)
   test(`Outside its folder, only the lists name ${service}`, async () => {

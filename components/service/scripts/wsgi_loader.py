@@ -1,7 +1,7 @@
 """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
-uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
-Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
 Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
        APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)

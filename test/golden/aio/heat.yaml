@@ -242,7 +242,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-api-programs-6aa84cfeb14a
+                  name: heat-api-programs-825d47f9e826
         - emptyDir: {}
           name: state
 ---
@@ -493,7 +493,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-cfn-programs-21af8c95e2b1
+                  name: heat-cfn-programs-7f21187f92bc
         - emptyDir: {}
           name: state
 ---
@@ -1673,7 +1673,7 @@ spec:
               - configMap:
                   name: heat-register-programs-9914c95b7c41
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-6aa84cfeb14a
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-825d47f9e826
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1739,8 +1739,8 @@ data:
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
-    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
-    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
@@ -1824,10 +1824,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-api-programs-6aa84cfeb14a
+  name: heat-api-programs-825d47f9e826
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-21af8c95e2b1
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-7f21187f92bc
 apiVersion: v1
 data:
   heat_cfn.py: |
@@ -1930,8 +1930,8 @@ data:
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
-    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
-    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
@@ -2015,7 +2015,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-cfn-programs-21af8c95e2b1
+  name: heat-cfn-programs-7f21187f92bc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-3c5f668cefb5

@@ -1121,7 +1121,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-6aa84cfeb14a
+                  name: nova-api-programs-825d47f9e826
         - emptyDir: {}
           name: state
 ---
@@ -1409,7 +1409,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-6aa84cfeb14a
+                  name: nova-api-programs-825d47f9e826
         - emptyDir: {}
           name: state
 ---
@@ -4711,7 +4711,7 @@ metadata:
   name: nova-api-conf-ce5838ed5f2c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-6aa84cfeb14a
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-825d47f9e826
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -4777,8 +4777,8 @@ data:
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
-    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
-    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
@@ -4862,7 +4862,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-6aa84cfeb14a
+  name: nova-api-programs-825d47f9e826
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a

@@ -238,7 +238,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-api-programs-42941434dfa3
+                  name: keystone-api-programs-38b30fec685b
         - emptyDir: {}
           name: state
 ---
@@ -1472,7 +1472,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-bb2b3f2ff068
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-ff3a3437e24e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1484,7 +1484,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-bb2b3f2ff068
+  name: keystone-deregister-ff3a3437e24e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1666,7 +1666,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-deregister-programs-709d8bd6abeb
+                  name: keystone-deregister-programs-8351333c1922
         - emptyDir: {}
           name: state
 ---
@@ -1783,7 +1783,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-42941434dfa3
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-38b30fec685b
 apiVersion: v1
 data:
   keystone_api.py: |
@@ -1881,8 +1881,8 @@ data:
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
-    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
-    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
@@ -1966,7 +1966,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-api-programs-42941434dfa3
+  name: keystone-api-programs-38b30fec685b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-py-71ee6b9e967c
@@ -2128,7 +2128,7 @@ metadata:
   name: keystone-conf-5ef07e54962d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-709d8bd6abeb
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-8351333c1922
 apiVersion: v1
 data:
   administrator.py: |
@@ -2226,7 +2226,7 @@ data:
             for owner in set(owners.values()):
                 user = domain and identity.find("user", owner, domain_id=domain["id"])
                 if user and user["enabled"]:
-                    # Not deleted: Keystone would delete the trusts by which Heat's stacks and Blazar's leases work.
+                    # Not deleted: Keystone would delete the user's trusts, on which resources such as Heat's stacks depend.
                     identity.update("user", user, enabled=False)
                     log(f"disabled user {owner}")
             # Last, because a retry finds the user only through the endpoints, which are deleted with the service.
@@ -2301,7 +2301,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-programs-709d8bd6abeb
+  name: keystone-deregister-programs-8351333c1922
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-fernet-setup-programs-f1d052aadaeb

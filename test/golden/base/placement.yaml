@@ -233,7 +233,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: placement-api-programs-6aa84cfeb14a
+                  name: placement-api-programs-825d47f9e826
         - emptyDir: {}
           name: state
 ---
@@ -622,7 +622,7 @@ spec:
               - configMap:
                   name: placement-register-programs-13ad272aa764
 ---
-# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-6aa84cfeb14a
+# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-825d47f9e826
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -688,8 +688,8 @@ data:
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
-    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
-    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
@@ -773,7 +773,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-api-programs-6aa84cfeb14a
+  name: placement-api-programs-825d47f9e826
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-conf-ab4aee31b713

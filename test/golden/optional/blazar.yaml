@@ -252,7 +252,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-api-programs-7e5006c3789f
+                  name: blazar-api-programs-5b227f6517af
         - emptyDir: {}
           name: state
 ---
@@ -1118,7 +1118,7 @@ spec:
               - configMap:
                   name: blazar-register-programs-d58143deda1d
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-7e5006c3789f
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-5b227f6517af
 apiVersion: v1
 data:
   internal_keystone.py: |
@@ -1218,8 +1218,8 @@ data:
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
-    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
-    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
@@ -1303,7 +1303,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-api-programs-7e5006c3789f
+  name: blazar-api-programs-5b227f6517af
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-conf-2663d78b5cb5

@@ -293,7 +293,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-api-programs-6aa84cfeb14a
+                  name: designate-api-programs-825d47f9e826
         - emptyDir: {}
           name: state
 ---
@@ -1604,7 +1604,7 @@ spec:
               - configMap:
                   name: designate-register-programs-6f7be6487d58
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-6aa84cfeb14a
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-825d47f9e826
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1670,8 +1670,8 @@ data:
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
-    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
-    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
@@ -1755,7 +1755,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-api-programs-6aa84cfeb14a
+  name: designate-api-programs-825d47f9e826
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-conf-88bcacc2f804

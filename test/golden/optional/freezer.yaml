@@ -235,7 +235,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-api-programs-aad2e6a89644
+                  name: freezer-api-programs-25142dd082d0
         - emptyDir: {}
           name: state
 ---
@@ -888,7 +888,7 @@ metadata:
   name: freezer-api-conf-82c5332872f3
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-aad2e6a89644
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-25142dd082d0
 apiVersion: v1
 data:
   freezer_wsgi.py: |
@@ -971,8 +971,8 @@ data:
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
-    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
-    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
@@ -1056,7 +1056,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-api-programs-aad2e6a89644
+  name: freezer-api-programs-25142dd082d0
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-database-py-24e283c27e46

@@ -238,7 +238,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-api-programs-6aa84cfeb14a
+                  name: gnocchi-api-programs-825d47f9e826
 ---
 # kubernetes:apps/v1:Deployment gnocchi-chart/Deployment/openstack/gnocchi-metricd
 apiVersion: apps/v1
@@ -1232,7 +1232,7 @@ spec:
           persistentVolumeClaim:
             claimName: gnocchi-measures
 ---
-# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-api-programs-6aa84cfeb14a
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-api-programs-825d47f9e826
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1298,8 +1298,8 @@ data:
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
-    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
-    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
@@ -1383,7 +1383,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-api-programs-6aa84cfeb14a
+  name: gnocchi-api-programs-825d47f9e826
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-conf-fef831ee1890

@@ -464,7 +464,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-api-programs-6aa84cfeb14a
+                  name: masakari-api-programs-825d47f9e826
         - emptyDir: {}
           name: state
 ---
@@ -1453,7 +1453,7 @@ spec:
               - configMap:
                   name: masakari-register-programs-708eccd419e5
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-6aa84cfeb14a
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-825d47f9e826
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1519,8 +1519,8 @@ data:
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
-    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
-    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
@@ -1604,7 +1604,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-api-programs-6aa84cfeb14a
+  name: masakari-api-programs-825d47f9e826
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-6ad11b2bba73

@@ -334,7 +334,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-api-programs-caa79f831b32
+                  name: octavia-api-programs-b3089b894e5f
         - emptyDir: {}
           name: sockets
         - emptyDir: {}
@@ -938,7 +938,7 @@ spec:
               - configMap:
                   name: octavia-register-programs-0b9f3cbcfaf0
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-caa79f831b32
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-b3089b894e5f
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1039,8 +1039,8 @@ data:
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
-    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
-    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
@@ -1124,7 +1124,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-api-programs-caa79f831b32
+  name: octavia-api-programs-b3089b894e5f
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-conf-3937d00fafa2

@@ -256,7 +256,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: zaqar-api-programs-7421ad3bd4f8
+                  name: zaqar-api-programs-8d92785ed8d4
         - emptyDir: {}
           name: state
 ---
@@ -996,7 +996,7 @@ spec:
               - configMap:
                   name: zaqar-register-programs-8b1a3aa2c07a
 ---
-# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-7421ad3bd4f8
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-8d92785ed8d4
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1062,8 +1062,8 @@ data:
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
-    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: Nova, Heat, Zaqar, Freezer,
-    Blazar and WSME ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
     Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
@@ -1186,7 +1186,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-api-programs-7421ad3bd4f8
+  name: zaqar-api-programs-8d92785ed8d4
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-conf-a30e56d579ea

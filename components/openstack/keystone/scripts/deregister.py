@@ -51,7 +51,7 @@ def main(region, namespace, user_domain, *deployed):
         for owner in set(owners.values()):
             user = domain and identity.find("user", owner, domain_id=domain["id"])
             if user and user["enabled"]:
-                # Not deleted: Keystone would delete the trusts by which Heat's stacks and Blazar's leases work.
+                # Not deleted: Keystone would delete the user's trusts, on which resources such as Heat's stacks depend.
                 identity.update("user", user, enabled=False)
                 log(f"disabled user {owner}")
         # Last, because a retry finds the user only through the endpoints, which are deleted with the service.
