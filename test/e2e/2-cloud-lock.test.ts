@@ -72,6 +72,13 @@ test("An update frees the lock of a killed command", async (context) => {
   assert.equal(await holder(), undefined);
 });
 
+test("A command's own update runs under its lock", async () => {
+  const [last] = JSON.parse(await genestack("history", "--stack=aio", "--json", "--last=1"));
+  const output = await genestack("rollback", `${last.number}`, "--stack=aio", "--yes");
+  assert.match(output, /\d+ unchanged/);
+  assert.equal(await holder(), undefined);
+});
+
 test("A suspended command loses the lock, and stops without releasing its successor's", async (context) => {
   const first = await hold(context);
   first.child.kill("SIGSTOP");
