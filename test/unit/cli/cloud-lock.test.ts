@@ -38,6 +38,16 @@ test("A command names its lock to Pulumi, and releases it after a failure", asyn
   ]);
 });
 
+test("A restore into a cluster without the namespace needs no lock", async () => {
+  const error = 'Error from server (NotFound): error when creating "STDIN": namespaces "openstack" not found';
+  give("fault", `[ "$1" != create ] || { echo '${error}' >&2; exit 1; }`);
+  for (const absent of ["lease", "cronjob", "workloads"]) give(absent, "");
+  give("state", { deployment: {} });
+  assert.equal((await run("restore", "latest", "--yes")).code, 0);
+  assert.match(calls(), /^kubectl create[^]*^pulumi up/m);
+  assert.equal(read("locks"), "");
+});
+
 /** Runs the check against these successive states of the Lease, and returns the patches that it sent. */
 async function check(leases, patch = async () => "") {
   const patches = [];
