@@ -21,7 +21,7 @@ const seconds = { lease: 60, renewal: 5, request: 15 };
 /**
  * Runs `work` while no other command or update can start to change the cloud.
  *
- * @param command what others are told that they wait for: "node drain compute-7"
+ * @param command names the holder in the errors of other commands: "node drain compute-7"
  */
 export async function withCloudLock<T>(command: string, work: () => Promise<T>): Promise<T> {
   const holder = `\`genestack ${command}\` (PID ${process.pid} on ${hostname()})`;
