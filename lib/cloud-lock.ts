@@ -2,12 +2,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { messageOf, UserError } from "./error";
 import type { Kubectl } from "./kubectl";
 
-/* The Lease that a command holds while it changes the cloud. cli/cloud-lock.ts acquires and renews it. */
+/* The Lease that a command or update holds while it changes the cloud. cloud-lock-holder.ts acquires and renews it. */
 
-export const lockName = "genestack-lock";
+export const lockMetadata = { name: "genestack-lock", namespace: "openstack" };
 
 /** kubectl's arguments for the Lease. */
-export const lockObject = ["lease", lockName, "--namespace=openstack"];
+export const lockObject = ["lease", lockMetadata.name, `--namespace=${lockMetadata.namespace}`];
 
 /** By this variable, the `pulumi up` of a command recognizes that command's lock. */
 export const holderVariable = "GENESTACK_LOCK_HOLDER";

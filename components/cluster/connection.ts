@@ -3,6 +3,7 @@ import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
+import { onExit } from "signal-exit";
 
 /** What the cloud needs of a Kubernetes provider. Spread it into the arguments of one that you pass to Cloud. */
 export const providerArgs = {
@@ -56,7 +57,8 @@ function kubeconfigFile(pathOrContents: string): string {
   const path = expandHome(pathOrContents);
   if (existsSync(path)) return path;
   const folder = mkdtempSync(join(tmpdir(), "genestack-kubeconfig-"));
-  process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
+  // Last, because releasing the cloud's lock needs the file.
+  onExit(() => rmSync(folder, { recursive: true, force: true }), { alwaysLast: true });
   const file = join(folder, "config");
   writeFileSync(file, pathOrContents, { mode: 0o600 });
   return file;

@@ -1,11 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
-import { requireUnlocked } from "../../lib/cloud-lock";
 import { UserError } from "../../lib/error";
 import { kubectlWith, NoCluster } from "../../lib/kubectl";
 import type { Spec } from "../../settings/footprints";
 import { type Cluster, readCluster } from "./cluster";
 import { type Finding, textOf } from "./finding";
 import { imageFindings } from "./images";
+import { lockForUpdate } from "./lock";
 import { lostNodeWarnings } from "./lost-nodes";
 import { unwatchedWarnings } from "./operators";
 import { releaseWarnings } from "./releases";
@@ -55,9 +55,8 @@ export async function preflight(
   if (isFirst && findings.length > 0)
     void pulumi.log.warn(`some requirements are not met: ${textOf(findings)}`);
   if (cluster && !pulumi.runtime.isDryRun()) {
-    const kubectl = kubectlWith(flags, 60);
-    await requireUnlocked(kubectl, (message) => void pulumi.log.warn(message));
-    await awaitRunningJobs(kubectl);
+    await lockForUpdate(flags);
+    await awaitRunningJobs(kubectlWith(flags, 60));
   }
   return cluster;
 }

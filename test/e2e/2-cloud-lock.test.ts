@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { lockObject, readLock } from "../../lib/cloud-lock";
 import { project } from "../../lib/paths";
 import { attempt } from "../../lib/run";
-import { kubectl, kubectlJson, pulumi } from "../support/cloud";
+import { eventually, kubectl, kubectlJson, pulumi } from "../support/cloud";
 import { genestack, skipCheckpoints } from "../support/operator";
 
 skipCheckpoints();
@@ -61,6 +61,16 @@ test("The lock refuses updates and commands that change the cloud, and Ctrl-C re
 
   child.kill("SIGINT");
   assert.equal((await exited).signal, "SIGINT");
+  assert.equal(await holder(), undefined);
+});
+
+test("A command is refused during an update", async (context) => {
+  const updated = update();
+  await eventually("the update holds the lock", 180, holder);
+  const { hasLock, exited } = contend(context);
+  assert.equal(await hasLock, false);
+  assert.match((await exited).stderr, /the cloud is locked.*`pulumi up`/);
+  assert.equal((await updated).code, 0);
   assert.equal(await holder(), undefined);
 });
 

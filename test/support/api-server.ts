@@ -10,6 +10,7 @@ import { eventually } from "./cloud";
 export interface ApiServer {
   kubeconfig: string;
   kubectl: (...args: string[]) => Promise<string>;
+  signal: (name: NodeJS.Signals) => void;
   stop: () => void;
 }
 
@@ -53,7 +54,8 @@ export async function startApiServer(folder: string): Promise<ApiServer> {
       { stdio: "ignore" },
     ),
   );
-  const stop = () => processes.forEach((process) => process.kill("SIGKILL"));
+  const signal = (name) => processes.forEach((process) => process.kill(name));
+  const stop = () => signal("SIGKILL");
   const kubeconfig = join(folder, "kubeconfig");
   const local = readFileSync(localKubeconfig, "utf8");
   writeFileSync(kubeconfig, local.replace(apiServer(), "https://127.0.0.1:26443"));
@@ -64,5 +66,5 @@ export async function startApiServer(folder: string): Promise<ApiServer> {
       throw error;
     },
   );
-  return { kubeconfig, kubectl, stop };
+  return { kubeconfig, kubectl, signal, stop };
 }
