@@ -5,7 +5,7 @@ import { kubeconfig } from "../kubeconfig";
 import { clusterOptions } from "./cluster-options";
 import { clusterFolder, network } from "./node";
 import { pki } from "./pki";
-import { ready, startProcess } from "./process";
+import { goTuning, ready, startProcess } from "./process";
 
 const program = (name: string) => join(bin, name);
 const flags = (values: Record<string, string | true>) =>
@@ -13,8 +13,8 @@ const flags = (values: Record<string, string | true>) =>
 
 /** Starts etcd, the API server, the controller manager and the scheduler; waits until the API is served. It is of no node, or of the only one. */
 export async function startControlPlane(several: boolean): Promise<void> {
-  startProcess("etcd", program("etcd"), etcdFlags());
-  startProcess("kube-apiserver", program("kube-apiserver"), apiServerFlags());
+  startProcess("etcd", program("etcd"), etcdFlags(), goTuning(several));
+  startProcess("kube-apiserver", program("kube-apiserver"), apiServerFlags(), goTuning(several));
   const probe = ["--kubeconfig", kubeconfig, "get", "--raw", "/readyz", "--request-timeout=2s"];
   await ready("kube-apiserver", 180, async () => (await attempt(program("kubectl"), probe)).stdout === "ok");
   startProcess(

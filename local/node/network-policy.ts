@@ -5,7 +5,7 @@ import { attempt, run } from "../../lib/run";
 import { onNode } from "./namespaces";
 import { network, type Node, processName } from "./node";
 import { policyKubeconfig, policyUser } from "./pki";
-import { pidOf, ready, sleep, startProcess } from "./process";
+import { goTuning, pidOf, ready, sleep, startProcess } from "./process";
 
 /** RBAC for the controller: what it watches, and the node whose address it looks up. */
 export const policyRbac: object[] = [
@@ -57,7 +57,7 @@ export async function startNetworkPolicy(node: Node): Promise<void> {
     `--node=${node.name}`,
     `--service-cluster-ip-range=${network.services}`,
   ];
-  startProcess(name, ...onNode(node, join(bin, "network-policy"), args));
+  startProcess(name, ...onNode(node, join(bin, "network-policy"), args), goTuning(node.isolated));
   // The first sync appends this rule.
   const rules = () => run(...onNode(node, "iptables", ["-w", "-S", "KUBE-ROUTER-FORWARD"]));
   await ready(name, 120, async () => (await rules()).includes("-j ACCEPT"));

@@ -51,6 +51,10 @@ export function processesOf(folder: string): number[] {
     });
 }
 
+/** Variables for the busy Go daemons. Several nodes run out of CPU before memory, so they collect garbage less often. */
+export const goTuning = (severalNodes: boolean): Record<string, string> =>
+  severalNodes ? { GOGC: "300" } : {};
+
 /**
  * Starts a process that outlives this one, unless it runs. Its output goes to its log.
  *

@@ -16,14 +16,14 @@ import { startNetworkPolicy } from "./network-policy";
 import { type Node, processName } from "./node";
 import { pki } from "./pki";
 import { isSince } from "./pods";
-import { pidOf, ready, startProcess, stopProcess } from "./process";
+import { goTuning, pidOf, ready, startProcess, stopProcess } from "./process";
 import { registryHosts } from "./registry";
 
 /** Starts what is missing of a node, and waits until it takes pods. */
 export async function startWorker(node: Node, nodes: Node[]): Promise<void> {
   const file = (name: string, text: string) => put(join(node.folder, name), text);
   const start = (program: string, command: string, args: string[]) =>
-    startProcess(processName(node, program), ...onNode(node, command, args));
+    startProcess(processName(node, program), ...onNode(node, command, args), goTuning(node.isolated));
   await boot(node, nodes);
   file("cni/10-genestack.conflist", cniConfig(node));
   file("resolv.conf", "");

@@ -6,7 +6,8 @@ config:
   genestack:imageRegistry: genestack.local
   # Small requests, so that nearly all pods fit on two nodes of two cores. Autoscaling starts at the same CPU use as in production.
   genestack:containers: { requests: { cpu: 16m, memory: 128Mi }, autoscaleAt: 1000 }
-  genestack:database: { memory: 1Gi, storage: { size: 5Gi } }
+  # At the default interval, the proxies' health checks take a quarter of a slow core, in MariaDB, its agent and the API server.
+  genestack:database: { memory: 1Gi, storage: { size: 5Gi }, proxy: { checkSeconds: 3 } }
   genestack:queue: { memory: 1Gi, storage: { size: 2Gi } }
   genestack:cache: { memory: 64 }
   genestack:backup:

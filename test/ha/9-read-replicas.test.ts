@@ -23,6 +23,8 @@ let instance: string;
 before(async () => {
   const services = ["keystone", "glance", "placement", "neutron", "nova", "cinder", "heat"];
   const { config } = parse(readFileSync(`${project}/local/stacks/Pulumi.base.yaml`, "utf8"));
+  // The 10 s below are for the default interval of the health checks.
+  delete config["genestack:database"].proxy;
   const overlay = servicesOverlay(services, {
     ...config,
     "genestack:release": "2026.1",

@@ -20,6 +20,8 @@ function overlay(healInterval: number): string {
     ...Object.fromEntries(services.map((service) => [service, single])),
     nova: { ...single, computeGroups: { simulated: { label: { simulated: "true" }, config } } },
     nodes: { compute: { tolerations: [taint] } },
+    // The load of the default interval is what this measures.
+    database: { proxy: {} },
     queue: { replicas: 1, memory: "3Gi" },
   });
 }
