@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { test } from "node:test";
 import fc from "fast-check";
+import { lockObject } from "../../lib/cloud-lock";
 import { run } from "../../lib/run";
-import { createImage, eventually, kubectlJson, make, openstack } from "../support/cloud";
+import { createImage, eventually, kubectl, kubectlJson, make, openstack } from "../support/cloud";
 import { project } from "../support/preview";
 import { pidsOf } from "../support/processes";
 
@@ -69,6 +70,8 @@ test("kill -9 of Pulumi at ten moments of the first `up`: it goes on each time, 
     const begun = async () => pidsOf(pulumiUp).length > 0 || up.exitCode !== null;
     await eventually("Pulumi at work", 1800, begun);
     assert.equal(up.exitCode, null, errors);
+    // Otherwise each kill would hit the wait for the previous update's lock. The final update does wait for it.
+    await kubectl("delete", ...lockObject, "--ignore-not-found");
     await new Promise((done) => setTimeout(done, seconds * 1000));
     kill(pulumiUp);
     process.kill(-up.pid!, "SIGKILL");
