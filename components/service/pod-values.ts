@@ -1,5 +1,5 @@
 import { policyFile } from "../../releases/catalogue/policies";
-import { audited } from "./audit";
+import { audited, withPatchedMiddleware } from "./auth-middleware";
 import { awaitConnections } from "./await-connections";
 import { type Configuration, environmentName } from "./configuration";
 import { mainWorkload, type Pod, type ServiceDescription, type Workload } from "./description";
@@ -95,9 +95,11 @@ export function workloadValues(
   config: Configuration,
 ): WorkloadValues {
   const api = description.catalog.find((entry) => entry.workload === name);
-  const described = description.workloads[name]!;
-  const workload =
-    api && around.audit && around.keystone ? audited(described, description.name, api.type) : described;
+  let workload = description.workloads[name]!;
+  if (api && around.keystone) {
+    workload = withPatchedMiddleware(workload);
+    if (around.audit) workload = audited(workload, description.name, api.type);
+  }
   const exposure = name === mainWorkload(description) ? around : around.exposed?.[name];
   const queue = workload.consumer && connectedTo(around.queue!.host, around.queue!.port);
   const checks = workload.checks ?? queue;

@@ -1,49 +1,27 @@
-"""Logs a CADF event before and after each API request that carries a token.
+"""Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
 
-keystonemiddleware's audit filter belongs directly behind its authentication filter. Half of the services have no paste pipeline to add
-it to, so Python loads this module at startup, and it wraps whatever application the authentication filter is given.
-"""
-
-import json
-import logging
 import os
-import sys
-from collections.abc import Callable
 from typing import Any
 
 import wrapt
 
-# The authentication filter accepts either. Heat turns an EC2 signature into the first.
-TOKEN_HEADERS = {"HTTP_X_AUTH_TOKEN", "HTTP_X_STORAGE_TOKEN"}
 
+def retry_login(middleware: Any) -> None:
+    """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+    create_session = middleware._create_session
 
-class JsonNotifier:
-    def notify(self, _context: Any, event_type: str, payload: dict[str, Any]) -> None:
-        # pycadf leaves a quarter of the token readable, and a query may hold a signature.
-        payload["initiator"]["credential"]["token"] = "***"
-        payload["requestPath"] = payload["requestPath"].partition("?")[0]
-        logging.getLogger("audit").info("%s", json.dumps({"event_type": event_type, "payload": payload}))
+    def with_retries(self: Any, **options: Any) -> Any:
+        options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+        return create_session(self, **options)
 
-
-def audited(application: Callable[..., Any]) -> Callable[..., Any]:
-    from keystonemiddleware import audit
-
-    # Without a map, events have the path but no resource type.
-    audit_map = f"{sys.prefix}/etc/pycadf/{os.environ['AUDITED_SERVICE']}_api_audit_map.conf"
-    options = {"audit_map_file": audit_map} if os.path.exists(audit_map) else {}
-    middleware = audit.AuditMiddleware(application, use_oslo_messaging="false", **options)
-    # Upstream finds the target by the port in the request's URL, and behind a gateway there is none.
-    events, service_type = middleware._cadf_audit, os.environ["AUDITED_TYPE"]
-    events._MAP = events._MAP._replace(default_target_endpoint_type=service_type)
-    events._MAP.service_endpoints.setdefault(service_type, f"service/{service_type}")
-    # Gnocchi's root logger drops this level.
-    logging.getLogger("audit").setLevel(logging.INFO)
-    middleware._notifier = JsonNotifier()
-    return lambda environ, start: (application if TOKEN_HEADERS.isdisjoint(environ) else middleware)(environ, start)
+    middleware._create_session = with_retries
 
 
 # Not now: eventlet must patch the standard library first.
 @wrapt.when_imported("keystonemiddleware.auth_token")
-def add_filter(module: Any) -> None:
-    initialize = module.AuthProtocol.__init__
-    module.AuthProtocol.__init__ = lambda self, app, conf: initialize(self, audited(app), conf)
+def patch(module: Any) -> None:
+    retry_login(module.AuthProtocol)
+    if "AUDITED_SERVICE" in os.environ:
+        from audit_filter import add_audit_filter
+
+        add_audit_filter(module.AuthProtocol)

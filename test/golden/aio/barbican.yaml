@@ -76,6 +76,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: barbican-keystone
+            - name: PYTHONPATH
+              value: /programs
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -241,7 +243,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-api-programs-825d47f9e826
+                  name: barbican-api-programs-1240e569b6fc
         - emptyDir: {}
           name: state
 ---
@@ -929,7 +931,7 @@ spec:
               - configMap:
                   name: barbican-register-programs-cb5e773432c2
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-825d47f9e826
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-1240e569b6fc
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -992,6 +994,34 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  sitecustomize.py: |
+    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
+
+    import os
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1080,7 +1110,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-api-programs-825d47f9e826
+  name: barbican-api-programs-1240e569b6fc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-conf-0265484ba0ad

@@ -82,6 +82,8 @@ spec:
                   name: heat-keystone
             - name: OS_OSLO_POLICY__POLICY_FILE
               value: policy.yaml
+            - name: PYTHONPATH
+              value: /programs
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -242,7 +244,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-api-programs-825d47f9e826
+                  name: heat-api-programs-1240e569b6fc
         - emptyDir: {}
           name: state
 ---
@@ -493,7 +495,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-cfn-programs-7f21187f92bc
+                  name: heat-cfn-programs-5cb37e91e60d
         - emptyDir: {}
           name: state
 ---
@@ -1673,7 +1675,7 @@ spec:
               - configMap:
                   name: heat-register-programs-9914c95b7c41
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-825d47f9e826
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-1240e569b6fc
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1736,6 +1738,34 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  sitecustomize.py: |
+    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
+
+    import os
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1824,10 +1854,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-api-programs-825d47f9e826
+  name: heat-api-programs-1240e569b6fc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-7f21187f92bc
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-5cb37e91e60d
 apiVersion: v1
 data:
   heat_cfn.py: |
@@ -1927,6 +1957,34 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  sitecustomize.py: |
+    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
+
+    import os
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -2015,7 +2073,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-cfn-programs-7f21187f92bc
+  name: heat-cfn-programs-5cb37e91e60d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-3c5f668cefb5

@@ -256,6 +256,8 @@ spec:
               value: ssl:ovn-nb-0.openstack.svc:6641
             - name: OS_OVN__OVN_SB_CONNECTION
               value: ssl:ovn-sb-0.openstack.svc:6642
+            - name: PYTHONPATH
+              value: /programs
             - name: OS_DEFAULT__BIND_PORT
               value: "19696"
           image: genestack.local/openstack:2024.1
@@ -432,7 +434,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-api-programs-1f9ddcb9a90e
+                  name: neutron-api-programs-bd44549e0986
         - emptyDir: {}
           name: state
 ---
@@ -1119,7 +1121,7 @@ spec:
               - configMap:
                   name: neutron-register-programs-5d31cb2d3e96
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-1f9ddcb9a90e
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-bd44549e0986
 apiVersion: v1
 data:
   answers.py: |
@@ -1292,6 +1294,34 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  sitecustomize.py: |
+    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
+
+    import os
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1301,7 +1331,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-api-programs-1f9ddcb9a90e
+  name: neutron-api-programs-bd44549e0986
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-4ab3f11331a2

@@ -100,6 +100,8 @@ spec:
                   name: cinder-keystone
             - name: OS_COORDINATION__BACKEND_URL
               value: mysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder
+            - name: PYTHONPATH
+              value: /programs
           image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -271,6 +273,8 @@ spec:
                   name: cinder-keystone
             - name: OS_COORDINATION__BACKEND_URL
               value: mysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder
+            - name: PYTHONPATH
+              value: /programs
           image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           name: await-connections
@@ -352,7 +356,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-api-programs-825d47f9e826
+                  name: cinder-api-programs-1240e569b6fc
         - emptyDir: {}
           name: state
 ---
@@ -1917,7 +1921,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-825d47f9e826
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-1240e569b6fc
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1980,6 +1984,34 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  sitecustomize.py: |
+    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
+
+    import os
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -2068,7 +2100,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-api-programs-825d47f9e826
+  name: cinder-api-programs-1240e569b6fc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-0b289a9d638e

@@ -72,6 +72,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: glance-keystone
+            - name: PYTHONPATH
+              value: /programs
             - name: OS_DEFAULT__BIND_PORT
               value: "19292"
           image: quay.io/airshipit/glance:2024.1-ubuntu_jammy
@@ -242,7 +244,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-programs-7900212222dd
+                  name: glance-api-programs-c7c828025f68
 ---
 # kubernetes:autoscaling/v2:HorizontalPodAutoscaler glance-chart/HorizontalPodAutoscaler/openstack/glance-api
 apiVersion: autoscaling/v2
@@ -1407,7 +1409,7 @@ metadata:
   name: glance-api-conf-7e766745ab26
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-7900212222dd
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-c7c828025f68
 apiVersion: v1
 data:
   answers.py: |
@@ -1512,6 +1514,34 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  sitecustomize.py: |
+    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
+
+    import os
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1521,7 +1551,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-api-programs-7900212222dd
+  name: glance-api-programs-c7c828025f68
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-db-sh-cff34fe6313a

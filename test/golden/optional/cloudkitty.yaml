@@ -95,6 +95,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cloudkitty-keystone
+            - name: PYTHONPATH
+              value: /programs
           image: ghcr.io/rackerlabs/genestack-images/cloudkitty:2024.1-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -257,7 +259,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-api-programs-825d47f9e826
+                  name: cloudkitty-api-programs-1240e569b6fc
         - emptyDir: {}
           name: state
 ---
@@ -1388,7 +1390,7 @@ metadata:
   name: cloudkitty-api-paste-ini-d61fdc858337
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-api-programs-825d47f9e826
+# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-api-programs-1240e569b6fc
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1451,6 +1453,34 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  sitecustomize.py: |
+    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
+
+    import os
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1539,7 +1569,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-api-programs-825d47f9e826
+  name: cloudkitty-api-programs-1240e569b6fc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-conf-ba470c0d5040

@@ -79,6 +79,8 @@ spec:
                   name: designate-keystone
             - name: OS_DESIGNATE_CONFIG_DIR
               value: /var/lib/designate
+            - name: PYTHONPATH
+              value: /programs
           image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -212,6 +214,8 @@ spec:
                   name: designate-keystone
             - name: OS_DESIGNATE_CONFIG_DIR
               value: /var/lib/designate
+            - name: PYTHONPATH
+              value: /programs
           image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           name: pipelines
@@ -293,7 +297,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-api-programs-825d47f9e826
+                  name: designate-api-programs-1240e569b6fc
         - emptyDir: {}
           name: state
 ---
@@ -1604,7 +1608,7 @@ spec:
               - configMap:
                   name: designate-register-programs-6f7be6487d58
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-825d47f9e826
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-1240e569b6fc
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1667,6 +1671,34 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  sitecustomize.py: |
+    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
+
+    import os
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1755,7 +1787,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-api-programs-825d47f9e826
+  name: designate-api-programs-1240e569b6fc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-conf-88bcacc2f804

@@ -77,6 +77,8 @@ spec:
                   name: gnocchi-keystone
             - name: OS_DEFAULT__COORDINATION_URL
               value: mysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi
+            - name: PYTHONPATH
+              value: /programs
           image: ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -238,7 +240,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-api-programs-825d47f9e826
+                  name: gnocchi-api-programs-1240e569b6fc
 ---
 # kubernetes:apps/v1:Deployment gnocchi-chart/Deployment/openstack/gnocchi-metricd
 apiVersion: apps/v1
@@ -1232,7 +1234,7 @@ spec:
           persistentVolumeClaim:
             claimName: gnocchi-measures
 ---
-# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-api-programs-825d47f9e826
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-api-programs-1240e569b6fc
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1295,6 +1297,34 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  sitecustomize.py: |
+    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
+
+    import os
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1383,7 +1413,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-api-programs-825d47f9e826
+  name: gnocchi-api-programs-1240e569b6fc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-conf-fef831ee1890

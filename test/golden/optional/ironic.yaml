@@ -270,7 +270,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-api-programs-9ccea853aa17
+                  name: ironic-api-programs-3adc2845ae11
         - emptyDir: {}
           name: state
 ---
@@ -1321,7 +1321,7 @@ spec:
               - configMap:
                   name: ironic-register-programs-635daf05659a
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-9ccea853aa17
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-3adc2845ae11
 apiVersion: v1
 data:
   ironic_api.py: |
@@ -1408,6 +1408,34 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  sitecustomize.py: |
+    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
+
+    import os
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1496,7 +1524,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-api-programs-9ccea853aa17
+  name: ironic-api-programs-3adc2845ae11
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-conf-daefa0fc54fc

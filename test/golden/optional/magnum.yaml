@@ -258,7 +258,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-api-programs-5b227f6517af
+                  name: magnum-api-programs-15c3ca7ab638
         - emptyDir: {}
           name: state
 ---
@@ -880,7 +880,7 @@ spec:
               - configMap:
                   name: magnum-register-programs-233cb20f5b88
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-5b227f6517af
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-15c3ca7ab638
 apiVersion: v1
 data:
   internal_keystone.py: |
@@ -977,6 +977,34 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  sitecustomize.py: |
+    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
+
+    import os
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1065,7 +1093,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-api-programs-5b227f6517af
+  name: magnum-api-programs-15c3ca7ab638
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conductor-programs-1bffeedb1e7f

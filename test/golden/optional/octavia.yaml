@@ -93,6 +93,8 @@ spec:
               value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
             - name: OS_OVN__OVN_SB_CONNECTION
               value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
+            - name: PYTHONPATH
+              value: /programs
           image: ghcr.io/rackerlabs/genestack-images/octavia:2024.1-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -241,6 +243,8 @@ spec:
               value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
             - name: OS_OVN__OVN_SB_CONNECTION
               value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
+            - name: PYTHONPATH
+              value: /programs
           image: ghcr.io/rackerlabs/genestack-images/octavia:2024.1-latest
           imagePullPolicy: IfNotPresent
           name: driver-agent
@@ -334,7 +338,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-api-programs-b3089b894e5f
+                  name: octavia-api-programs-83f73be5db9d
         - emptyDir: {}
           name: sockets
         - emptyDir: {}
@@ -938,7 +942,7 @@ spec:
               - configMap:
                   name: octavia-register-programs-0b9f3cbcfaf0
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-b3089b894e5f
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-83f73be5db9d
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1036,6 +1040,34 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  sitecustomize.py: |
+    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
+
+    import os
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1124,7 +1156,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-api-programs-b3089b894e5f
+  name: octavia-api-programs-83f73be5db9d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-conf-3937d00fafa2

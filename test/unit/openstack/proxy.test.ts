@@ -14,7 +14,12 @@ test("requests wait in a proxy on the port of the service, as many as there are 
   const { port, proxy, command, leave, volumes } = workloads.api!;
   assert.deepEqual([image, port, proxy], [proxyImage, 8778, { port: 18778, requests: workers }]);
   assert.ok(command.includes("--http-socket=0.0.0.0:18778"));
-  assert.deepEqual(volumes!.programs!.files, ["wsgi_loader.py", "no-clients.sh", "proxy.cfg"]);
+  assert.deepEqual(volumes!.programs!.files, [
+    "sitecustomize.py",
+    "wsgi_loader.py",
+    "no-clients.sh",
+    "proxy.cfg",
+  ]);
   assert.deepEqual(
     leave,
     ["sh", "/programs/no-clients.sh", "8778"],
