@@ -1,5 +1,5 @@
 import { policyFile } from "../../releases/catalogue/policies";
-import { audited, withPatchedMiddleware } from "./auth-middleware";
+import { audited } from "./audit";
 import { awaitConnections } from "./await-connections";
 import { type Configuration, environmentName } from "./configuration";
 import { mainWorkload, type Pod, type ServiceDescription, type Workload } from "./description";
@@ -96,10 +96,7 @@ export function workloadValues(
 ): WorkloadValues {
   const api = description.catalog.find((entry) => entry.workload === name);
   let workload = description.workloads[name]!;
-  if (api && around.keystone) {
-    workload = withPatchedMiddleware(workload);
-    if (around.audit) workload = audited(workload, description.name, api.type);
-  }
+  if (api && around.keystone && around.audit) workload = audited(workload, description.name, api.type);
   const exposure = name === mainWorkload(description) ? around : around.exposed?.[name];
   const queue = workload.consumer && connectedTo(around.queue!.host, around.queue!.port);
   const checks = workload.checks ?? queue;

@@ -46,7 +46,7 @@ export function withImports(programs: string[]): string[] {
   return [...all];
 }
 
-/** What a pod needs whose uwsgi loads the application from a program of that folder. */
+/** For the applications that 96358fd loaded with `--module`: a patch that copies that command needs the variable. */
 export const importable = (program: string) => ({
   env: [{ name: "PYTHONPATH", value: PROGRAMS }],
   volumes: { programs: programs(program) },

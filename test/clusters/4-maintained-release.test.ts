@@ -13,11 +13,29 @@ import { eventually } from "../support/cloud";
 
 const release = "2026.1";
 
+/** A site's own PYTHONPATH must hide neither the audit filter nor nova_api.py. */
+const withPythonPath = (name: string) => ({
+  patches: [
+    {
+      target: { kind: "Deployment", name },
+      patch: [
+        {
+          op: "add",
+          path: "/spec/template/spec/containers/0/env/-",
+          value: { name: "PYTHONPATH", value: "/site" },
+        },
+      ],
+    },
+  ],
+});
+
 before(async () => {
   const overlay = servicesOverlay(serviceNames, {
     "genestack:release": release,
     "genestack:nodeCertificates": true,
     "genestack:audit": true,
+    "genestack:glance": withPythonPath("glance-api"),
+    "genestack:nova": withPythonPath("nova-api"),
   });
   Object.assign(process.env, await up({ stack: "aio", cluster: "local", overlay }));
   // With it, the files below would report in the runner's binary format.

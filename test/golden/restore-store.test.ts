@@ -53,6 +53,7 @@ for operation in ["DeleteObjects", "${options.denied}"]: boto3.DEFAULT_SESSION.e
 backup_store.CONFIGURATION = "${work}/backup.json"
 restore_points.main("save", "${work}", "test")`;
   const env = {
+    PYTHONPATH: programs,
     PYTHONDONTWRITEBYTECODE: "1",
     no_proxy: "127.0.0.1",
     BACKUP_KEY: "k".repeat(32),
@@ -64,8 +65,7 @@ restore_points.main("save", "${work}", "test")`;
     AWS_REQUEST_CHECKSUM_CALCULATION: "when_required",
     AWS_MAX_ATTEMPTS: "1",
   };
-  // PYTHONPATH would also load the APIs' sitecustomize.py, which backup pods do not have.
-  return attempt(join(folder, "venv/bin/python"), ["-c", script], { env, cwd: programs });
+  return attempt(join(folder, "venv/bin/python"), ["-c", script], { env });
 }
 
 const stored = (bucket: string): string[] =>

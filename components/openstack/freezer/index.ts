@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, config } from "../../../releases/catalogue/types";
 import { type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
-import { environment, importable, pythonCommand } from "../../service/program";
+import { environment, programs, pythonCommand } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { endpoints } from "./definition";
 
@@ -34,7 +34,7 @@ export const freezer = ({
     api: wsgi("freezer_wsgi:initialize_app", {
       port: endpoints.api.port,
       health: "/healthcheck",
-      ...importable("freezer_wsgi.py"),
+      volumes: { programs: programs("freezer_wsgi.py") },
     }),
   },
   migrations: { "db-sync": pythonCommand("freezer_database.py") },

@@ -13,7 +13,7 @@ import {
 import { type Claim, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { keyManager, keyManagerClient } from "../../service/key-manager";
-import { environment, noClients, portBehindProxy } from "../../service/program";
+import { environment, noClients, portBehindProxy, pythonCommand } from "../../service/program";
 import { seed } from "../../service/seed";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { together } from "../../service/storage";
@@ -78,7 +78,13 @@ const requestsPerWorker = 64;
 
 /** Until 2026.1. Under uWSGI, older releases break chunked uploads, snapshots among them. */
 const standalone: Workload = {
-  command: () => [`${environment}/bin/glance-api`, "--config-file", "/etc/glance/glance-api.conf"],
+  command: () =>
+    pythonCommand(
+      "auth_middleware.py",
+      `${environment}/bin/glance-api`,
+      "--config-file",
+      "/etc/glance/glance-api.conf",
+    ),
   port,
   portOption: "bind_port",
 };

@@ -5,7 +5,7 @@ import { environmentName } from "../../service/configuration";
 import { consumer, type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { keysPod } from "../../service/keys";
-import { environment, importable } from "../../service/program";
+import { environment, programs } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { poolTimeout } from "../../service/shared-config";
 import { endpoints, type HeatSpec } from "./definition";
@@ -97,7 +97,9 @@ export function heat({
 }) {
   const { api, cfn, clients } = release < "2025.1" ? before2025 : since2025;
   const signatures =
-    release < "2025.1" ? importable("heat_cfn.py") : ec2TokensAt(keystone?.internalUrl ?? "");
+    release < "2025.1"
+      ? { volumes: { programs: programs("heat_cfn.py") } }
+      : ec2TokensAt(keystone?.internalUrl ?? "");
   const cfnUrl = (exposed?.cfn ?? { publicUrl }).publicUrl;
   return {
     name: "heat",

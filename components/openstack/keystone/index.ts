@@ -5,7 +5,7 @@ import { objectStorageUser } from "../../service/ceph-settings";
 import { type Pod, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { keysPod } from "../../service/keys";
-import { environment, importable, pythonCommand } from "../../service/program";
+import { environment, programs, pythonCommand } from "../../service/program";
 import { administrator, userOptions } from "../../service/registration";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { originOf } from "../../service/service-url";
@@ -147,7 +147,7 @@ type Given = Pick<
 function apiWorkload(release = ""): Workload {
   const options = { port: apiPort, health: "/healthcheck", replicaReads: { keystone: "all" } } as const;
   return release < "2024.2"
-    ? wsgi("keystone_api:application=", { ...options, ...importable("keystone_api.py") })
+    ? wsgi("keystone_api:application=", { ...options, volumes: { programs: programs("keystone_api.py") } })
     : wsgi("keystone.server.wsgi:initialize_public_application", options);
 }
 

@@ -4,7 +4,7 @@ import { environmentName } from "../../service/configuration";
 import { consumer, type ServiceDescription, wsgi } from "../../service/description";
 import { type GatewayCa, gatewayCaFile } from "../../service/gateway-ca";
 import type { InstallContext } from "../../service/install-context";
-import { environment, importable, pythonCommand } from "../../service/program";
+import { environment, programs, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { octaviaProviderOf } from "../octavia/settings";
 import { endpoints, type MagnumSpec } from "./definition";
@@ -63,7 +63,6 @@ export function magnum({
     ...{ secret: "magnum-domain-admin", key: "password" },
   };
   const trustee = hasHeatDriver ? [trusteePassword] : [];
-  const loader = importable("internal_keystone.py");
   return {
     name: "magnum",
     catalog: [{ type: endpoints.api.type, name: "magnum", workload: "api", path: "/v1" }],
@@ -76,8 +75,8 @@ export function magnum({
       api: wsgi("internal_keystone:application", {
         port: endpoints.api.port,
         health: "/healthcheck",
-        env: [...trustee, { name: "APPLICATION", value: "magnum.api.app:build_wsgi_app" }, ...loader.env],
-        volumes: loader.volumes,
+        env: [...trustee, { name: "APPLICATION", value: "magnum.api.app:build_wsgi_app" }],
+        volumes: { programs: programs("internal_keystone.py") },
       }),
       conductor: consumer(pythonCommand("magnum_conductor.py"), {
         env: [

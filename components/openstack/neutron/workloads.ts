@@ -2,7 +2,7 @@ import { environmentName } from "../../service/configuration";
 import { type Pod, type Workload, wsgi } from "../../service/description";
 import { nodeIdentity, withNodeCertificate } from "../../service/node-ca";
 import { connectedTo } from "../../service/pod-values";
-import { environment, pythonCommand } from "../../service/program";
+import { environment, PROGRAMS, pythonCommand } from "../../service/program";
 import { agentNodes } from "../ovn/agent-nodes";
 import { ovnClient, withOvnAddresses } from "../ovn/ovn-client";
 import { identityVolume, openvswitchFolder, ovnIdentity, ovnPorts } from "../ovn/access";
@@ -32,7 +32,9 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
         requests: (workers) => workers * requestsPerWorker,
         command: () =>
           withOvnAddresses(
-            ...pythonCommand("neutron_server.py", `${environment}/bin/neutron-server`, ...withFiles),
+            ...pythonCommand("auth_middleware.py", `${PROGRAMS}/neutron_server.py`),
+            `${environment}/bin/neutron-server`,
+            ...withFiles,
           ),
       },
     };

@@ -9,7 +9,7 @@ import { environmentName } from "../../service/configuration";
 import { consumer, type Pod, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { keyManager, keyManagerClient } from "../../service/key-manager";
-import { environment, importable, pythonCommand } from "../../service/program";
+import { environment, programs, pythonCommand } from "../../service/program";
 import { seed } from "../../service/seed";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { serviceClean } from "../../service/service-clean";
@@ -148,7 +148,7 @@ export type NovaSurroundings = Pick<
 /** 2026.1 has removed the factory functions. */
 const wsgiApplications = (
   release = "",
-): { api: string; metadata: string; apiModule?: Pick<Workload, "env" | "volumes"> } =>
+): { api: string; metadata: string; apiVolumes?: Workload["volumes"] } =>
   release < "2026.1"
     ? {
         api: "nova.api.openstack.compute.wsgi:init_application",
@@ -157,7 +157,7 @@ const wsgiApplications = (
     : {
         api: "nova_api:application=",
         metadata: "nova.wsgi.metadata:application=",
-        apiModule: importable("nova_api.py"),
+        apiVolumes: { programs: programs("nova_api.py") },
       };
 
 export function nova(args: NovaSurroundings) {
@@ -200,8 +200,8 @@ export function nova(args: NovaSurroundings) {
       // No StatefulSets as the ones below: they take no messages but replies, and scale with their load.
       api: {
         ...wsgi(applications.api, { port: endpoints.api.port, health: "/" }),
-        env: [...api("nova-api", ofApis, args.release), ...(applications.apiModule?.env ?? [])],
-        volumes: applications.apiModule?.volumes,
+        env: api("nova-api", ofApis, args.release),
+        volumes: applications.apiVolumes,
         // Never `nova`, which cell0 would inherit: scripts/nova_api.py.
         replicaReads: { nova_api: "all" },
         files: ofApis,

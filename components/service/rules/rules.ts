@@ -1,4 +1,5 @@
 import { UserError } from "../../../lib/error";
+import { auditFilter } from "./audit";
 import type { CloudView } from "./cloud-view";
 import { databaseConnections, ownDatabase } from "./database";
 import { internalEndpoints, keystoneUrls, sameRegion, servicePasswords } from "./identity";
@@ -25,6 +26,7 @@ export const rules: Rule[] = [
   metadataSecret,
   octaviaProviders,
   sameKeyManager,
+  auditFilter,
 ];
 
 /** Throws one error with everything that breaks a rule. */

@@ -9,11 +9,18 @@ Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
 """
 
 import importlib
+import os
+import sys
 import tempfile
 from collections.abc import Callable, Iterable, Iterator
 from typing import IO, Any
 
 import uwsgi
+
+# Not through PYTHONPATH, which a site's image or patch may set.
+sys.path.insert(0, os.path.dirname(__file__))
+
+import auth_middleware  # noqa: F401
 
 Environ = dict[str, Any]
 Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]

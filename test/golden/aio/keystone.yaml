@@ -64,8 +64,6 @@ spec:
                   name: keystone-database
             - name: OS_DATABASE__CONNECTION
               value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-            - name: PYTHONPATH
-              value: /programs
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -238,7 +236,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-api-programs-38b30fec685b
+                  name: keystone-api-programs-97bf9ac8df7e
         - emptyDir: {}
           name: state
 ---
@@ -1783,9 +1781,47 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-38b30fec685b
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-97bf9ac8df7e
 apiVersion: v1
 data:
+  auth_middleware.py: |
+    """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
+
+    Usage: auth_middleware.py SCRIPT OPTION...    runs an API that has its own HTTP server
+    """
+
+    import os
+    import runpy
+    import sys
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
+
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
   keystone_api.py: |
     """Keystone 2024.1 for uWSGI, where only services and administrators may call /v3/ec2tokens and /v3/s3tokens.
 
@@ -1890,11 +1926,18 @@ data:
     """
 
     import importlib
+    import os
+    import sys
     import tempfile
     from collections.abc import Callable, Iterable, Iterator
     from typing import IO, Any
 
     import uwsgi
+
+    # Not through PYTHONPATH, which a site's image or patch may set.
+    sys.path.insert(0, os.path.dirname(__file__))
+
+    import auth_middleware  # noqa: F401
 
     Environ = dict[str, Any]
     Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
@@ -1966,7 +2009,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-api-programs-38b30fec685b
+  name: keystone-api-programs-97bf9ac8df7e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-py-71ee6b9e967c

@@ -39,6 +39,8 @@ spec:
       automountServiceAccountToken: false
       containers:
         - command:
+            - /var/lib/openstack/bin/python
+            - /programs/auth_middleware.py
             - /var/lib/openstack/bin/glance-api
             - --config-file
             - /etc/glance/glance-api.conf
@@ -72,8 +74,6 @@ spec:
                 secretKeyRef:
                   key: password
                   name: glance-keystone
-            - name: PYTHONPATH
-              value: /programs
             - name: OS_DEFAULT__BIND_PORT
               value: "19292"
           image: quay.io/airshipit/glance:2024.1-ubuntu_jammy
@@ -244,7 +244,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-programs-c7c828025f68
+                  name: glance-api-programs-cff929fdfb34
 ---
 # kubernetes:autoscaling/v2:HorizontalPodAutoscaler glance-chart/HorizontalPodAutoscaler/openstack/glance-api
 apiVersion: autoscaling/v2
@@ -1409,7 +1409,7 @@ metadata:
   name: glance-api-conf-7e766745ab26
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-c7c828025f68
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-cff929fdfb34
 apiVersion: v1
 data:
   answers.py: |
@@ -1454,6 +1454,44 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  auth_middleware.py: |
+    """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
+
+    Usage: auth_middleware.py SCRIPT OPTION...    runs an API that has its own HTTP server
+    """
+
+    import os
+    import runpy
+    import sys
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
+
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -1514,34 +1552,6 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
-  sitecustomize.py: |
-    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
-
-    import os
-    from typing import Any
-
-    import wrapt
-
-
-    def retry_login(middleware: Any) -> None:
-        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
-        create_session = middleware._create_session
-
-        def with_retries(self: Any, **options: Any) -> Any:
-            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
-            return create_session(self, **options)
-
-        middleware._create_session = with_retries
-
-
-    # Not now: eventlet must patch the standard library first.
-    @wrapt.when_imported("keystonemiddleware.auth_token")
-    def patch(module: Any) -> None:
-        retry_login(module.AuthProtocol)
-        if "AUDITED_SERVICE" in os.environ:
-            from audit_filter import add_audit_filter
-
-            add_audit_filter(module.AuthProtocol)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1551,7 +1561,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-api-programs-c7c828025f68
+  name: glance-api-programs-cff929fdfb34
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-db-sh-cff34fe6313a

@@ -282,7 +282,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-dashboard-programs-5835e125bd49
+                  name: horizon-dashboard-programs-aa3f0b7fe35e
         - emptyDir: {}
           name: state
         - emptyDir:
@@ -329,9 +329,47 @@ spec:
     kind: Deployment
     name: horizon-dashboard
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-5835e125bd49
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-aa3f0b7fe35e
 apiVersion: v1
 data:
+  auth_middleware.py: |
+    """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
+
+    Usage: auth_middleware.py SCRIPT OPTION...    runs an API that has its own HTTP server
+    """
+
+    import os
+    import runpy
+    import sys
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
+
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
   horizon_compress.py: |
     """Runs `django-admin compress` with one worker thread.
 
@@ -524,11 +562,18 @@ data:
     """
 
     import importlib
+    import os
+    import sys
     import tempfile
     from collections.abc import Callable, Iterable, Iterator
     from typing import IO, Any
 
     import uwsgi
+
+    # Not through PYTHONPATH, which a site's image or patch may set.
+    sys.path.insert(0, os.path.dirname(__file__))
+
+    import auth_middleware  # noqa: F401
 
     Environ = dict[str, Any]
     Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
@@ -600,7 +645,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-dashboard-programs-5835e125bd49
+  name: horizon-dashboard-programs-aa3f0b7fe35e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-heat-policy-yaml-39d75b590d1b

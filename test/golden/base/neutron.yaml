@@ -215,6 +215,7 @@ spec:
             - sh
             - /programs/ovn-addresses.sh
             - /var/lib/openstack/bin/python
+            - /programs/auth_middleware.py
             - /programs/neutron_server.py
             - /var/lib/openstack/bin/neutron-server
             - --config-file=/etc/neutron/neutron.conf
@@ -258,8 +259,6 @@ spec:
               value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
             - name: OS_OVN__OVN_SB_CONNECTION
               value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
-            - name: PYTHONPATH
-              value: /programs
             - name: OS_DEFAULT__BIND_PORT
               value: "19696"
           image: quay.io/airshipit/neutron:2024.1-ubuntu_jammy
@@ -436,7 +435,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-api-programs-bd44549e0986
+                  name: neutron-api-programs-a7c8d8e2fa69
         - emptyDir: {}
           name: state
 ---
@@ -1123,7 +1122,7 @@ spec:
               - configMap:
                   name: neutron-register-programs-244177017bc7
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-bd44549e0986
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-a7c8d8e2fa69
 apiVersion: v1
 data:
   answers.py: |
@@ -1168,6 +1167,44 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  auth_middleware.py: |
+    """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
+
+    Usage: auth_middleware.py SCRIPT OPTION...    runs an API that has its own HTTP server
+    """
+
+    import os
+    import runpy
+    import sys
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
+
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
   neutron_server.py: |
     """Runs neutron-server (until 2024.2) so that it reads chunked request bodies.
 
@@ -1296,34 +1333,6 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
-  sitecustomize.py: |
-    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
-
-    import os
-    from typing import Any
-
-    import wrapt
-
-
-    def retry_login(middleware: Any) -> None:
-        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
-        create_session = middleware._create_session
-
-        def with_retries(self: Any, **options: Any) -> Any:
-            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
-            return create_session(self, **options)
-
-        middleware._create_session = with_retries
-
-
-    # Not now: eventlet must patch the standard library first.
-    @wrapt.when_imported("keystonemiddleware.auth_token")
-    def patch(module: Any) -> None:
-        retry_login(module.AuthProtocol)
-        if "AUDITED_SERVICE" in os.environ:
-            from audit_filter import add_audit_filter
-
-            add_audit_filter(module.AuthProtocol)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1333,7 +1342,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-api-programs-bd44549e0986
+  name: neutron-api-programs-a7c8d8e2fa69
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-6696bb5ad3b0

@@ -1035,8 +1035,6 @@ spec:
               value: /var/lib/openstack/etc/nova/api-paste.ini;/etc/nova/nova.conf;/etc/nova/nova-api.conf
             - name: OS_OSLO_MESSAGING_RABBIT__HEARTBEAT_IN_PTHREAD
               value: "true"
-            - name: PYTHONPATH
-              value: /programs
           image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -1197,7 +1195,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-1240e569b6fc
+                  name: nova-api-programs-b6b1e594b29d
         - emptyDir: {}
           name: state
 ---
@@ -1485,7 +1483,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-metadata-programs-825d47f9e826
+                  name: nova-api-programs-b6b1e594b29d
         - emptyDir: {}
           name: state
 ---
@@ -4797,9 +4795,47 @@ metadata:
   name: nova-api-conf-ce5838ed5f2c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-1240e569b6fc
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-b6b1e594b29d
 apiVersion: v1
 data:
+  auth_middleware.py: |
+    """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
+
+    Usage: auth_middleware.py SCRIPT OPTION...    runs an API that has its own HTTP server
+    """
+
+    import os
+    import runpy
+    import sys
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
+
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -4860,34 +4896,6 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
-  sitecustomize.py: |
-    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
-
-    import os
-    from typing import Any
-
-    import wrapt
-
-
-    def retry_login(middleware: Any) -> None:
-        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
-        create_session = middleware._create_session
-
-        def with_retries(self: Any, **options: Any) -> Any:
-            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
-            return create_session(self, **options)
-
-        middleware._create_session = with_retries
-
-
-    # Not now: eventlet must patch the standard library first.
-    @wrapt.when_imported("keystonemiddleware.auth_token")
-    def patch(module: Any) -> None:
-        retry_login(module.AuthProtocol)
-        if "AUDITED_SERVICE" in os.environ:
-            from audit_filter import add_audit_filter
-
-            add_audit_filter(module.AuthProtocol)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -4900,11 +4908,18 @@ data:
     """
 
     import importlib
+    import os
+    import sys
     import tempfile
     from collections.abc import Callable, Iterable, Iterator
     from typing import IO, Any
 
     import uwsgi
+
+    # Not through PYTHONPATH, which a site's image or patch may set.
+    sys.path.insert(0, os.path.dirname(__file__))
+
+    import auth_middleware  # noqa: F401
 
     Environ = dict[str, Any]
     Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
@@ -4976,7 +4991,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-1240e569b6fc
+  name: nova-api-programs-b6b1e594b29d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a
@@ -6125,160 +6140,6 @@ metadata:
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
   name: nova-libvirt-programs-788bb795e883
-  namespace: openstack
----
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-metadata-programs-825d47f9e826
-apiVersion: v1
-data:
-  no-clients.sh: |
-    #!/bin/sh
-    # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
-    set -eu
-    sleep 5
-    # Local port in hexadecimal, and 01 for a connection that is established:
-    # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
-    established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
-    while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
-  proxy.cfg: |
-    # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
-    # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
-    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
-
-    global
-      nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
-      log stdout format raw daemon notice
-      # Room for a token and many roles in the headers, as uwsgi has.
-      tune.bufsize 66560
-      # The key of tls.crt is in tls.key.
-      ssl-load-extra-del-ext
-      # Uploads that have begun are finished.
-      hard-stop-after 1h
-
-    defaults
-      mode http
-      log global
-      # A pod that ends would close connections just as clients send the next request on them.
-      option httpclose
-      option forwardfor if-none
-      # A request whose client has given up leaves the queue.
-      option abortonclose
-      timeout http-request 60s
-      timeout connect 5s
-      # Long, because most clients retry no status by default: docs/load.md.
-      timeout queue 240s
-      http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
-      # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
-      timeout client 1h
-      timeout server 1h
-
-    listen api
-      bind :"${PORT}" "${TLS[*]}"
-      # The program writes links as its clients come: to it, all come without TLS.
-      http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
-      .if defined(DIRECT)
-      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
-      .endif
-      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
-      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
-      http-request deny deny_status 503 if { var(txn.shed) -m found }
-      acl overloaded var(txn.shed) -m found
-      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
-      acl overloaded txn.sess_term_state -m str sQ
-      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
-      server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
-  wsgi_loader.py: |
-    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
-
-    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
-    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
-
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
-           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
-           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
-    """
-
-    import importlib
-    import tempfile
-    from collections.abc import Callable, Iterable, Iterator
-    from typing import IO, Any
-
-    import uwsgi
-
-    Environ = dict[str, Any]
-    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
-
-    # Bytes. A larger body is spooled to /tmp.
-    IN_MEMORY = 1 << 20
-    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
-    MAX_BODY = 1 << 30
-
-
-    def load(name: str) -> Application:
-        if name.startswith("config:"):
-            from paste.deploy import loadapp
-
-            return loadapp(name)
-        module, attribute = name.removesuffix("=").split(":")
-        found = getattr(importlib.import_module(module), attribute)
-        return found if name.endswith("=") else found()
-
-
-    def receive(body: IO[bytes]) -> str | None:
-        """Writes the request body to `body`. Returns the HTTP status of a failure."""
-        while body.tell() <= MAX_BODY:
-            try:
-                chunk = uwsgi.chunked_read()
-            except OSError:
-                return "400 Bad Request"
-            if not chunk:
-                return None
-            body.write(chunk)
-        return "413 Content Too Large"
-
-
-    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
-        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
-            if failure := receive(body):
-                start_response(failure, [("Content-Type", "text/plain")])
-                yield b"The chunked request body is incomplete or too large.\n"
-                return
-            del environ["HTTP_TRANSFER_ENCODING"]
-            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
-            body.seek(0)
-            response = api(environ, start_response)
-            try:
-                yield from response
-            finally:
-                if hasattr(response, "close"):
-                    response.close()
-
-
-    def with_content_length(api: Application) -> Application:
-        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
-            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
-                return serve_chunked(api, environ, start_response)
-            return api(environ, start_response)
-
-        return serve
-
-
-    application = load(uwsgi.opt["application"].decode())
-    if "reads-chunks" not in uwsgi.opt:
-        application = with_content_length(application)
-immutable: true
-kind: ConfigMap
-metadata:
-  labels:
-    app.kubernetes.io/component: configuration
-    app.kubernetes.io/instance: nova
-    app.kubernetes.io/managed-by: pulumi
-    app.kubernetes.io/name: nova
-    app.kubernetes.io/part-of: genestack
-  name: nova-metadata-programs-825d47f9e826
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2

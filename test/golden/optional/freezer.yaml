@@ -75,8 +75,6 @@ spec:
                 secretKeyRef:
                   key: password
                   name: freezer-keystone
-            - name: PYTHONPATH
-              value: /programs
           image: ghcr.io/rackerlabs/genestack-images/freezer:2025.1-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -235,7 +233,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-api-programs-7e87aadcc37b
+                  name: freezer-api-programs-d12ce0c6e648
         - emptyDir: {}
           name: state
 ---
@@ -888,9 +886,47 @@ metadata:
   name: freezer-api-conf-82c5332872f3
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-7e87aadcc37b
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-d12ce0c6e648
 apiVersion: v1
 data:
+  auth_middleware.py: |
+    """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
+
+    Usage: auth_middleware.py SCRIPT OPTION...    runs an API that has its own HTTP server
+    """
+
+    import os
+    import runpy
+    import sys
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
+
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
   freezer_wsgi.py: |
     """Freezer's API for uWSGI. By itself it returns its version document as a string, which WSGI servers cannot send."""
 
@@ -968,34 +1004,6 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
-  sitecustomize.py: |
-    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
-
-    import os
-    from typing import Any
-
-    import wrapt
-
-
-    def retry_login(middleware: Any) -> None:
-        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
-        create_session = middleware._create_session
-
-        def with_retries(self: Any, **options: Any) -> Any:
-            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
-            return create_session(self, **options)
-
-        middleware._create_session = with_retries
-
-
-    # Not now: eventlet must patch the standard library first.
-    @wrapt.when_imported("keystonemiddleware.auth_token")
-    def patch(module: Any) -> None:
-        retry_login(module.AuthProtocol)
-        if "AUDITED_SERVICE" in os.environ:
-            from audit_filter import add_audit_filter
-
-            add_audit_filter(module.AuthProtocol)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1008,11 +1016,18 @@ data:
     """
 
     import importlib
+    import os
+    import sys
     import tempfile
     from collections.abc import Callable, Iterable, Iterator
     from typing import IO, Any
 
     import uwsgi
+
+    # Not through PYTHONPATH, which a site's image or patch may set.
+    sys.path.insert(0, os.path.dirname(__file__))
+
+    import auth_middleware  # noqa: F401
 
     Environ = dict[str, Any]
     Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
@@ -1084,7 +1099,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-api-programs-7e87aadcc37b
+  name: freezer-api-programs-d12ce0c6e648
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-database-py-24e283c27e46

@@ -93,8 +93,6 @@ spec:
               value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
             - name: OS_OVN__OVN_SB_CONNECTION
               value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
-            - name: PYTHONPATH
-              value: /programs
           image: ghcr.io/rackerlabs/genestack-images/octavia:2024.1-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -243,8 +241,6 @@ spec:
               value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
             - name: OS_OVN__OVN_SB_CONNECTION
               value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
-            - name: PYTHONPATH
-              value: /programs
           image: ghcr.io/rackerlabs/genestack-images/octavia:2024.1-latest
           imagePullPolicy: IfNotPresent
           name: driver-agent
@@ -338,7 +334,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-api-programs-83f73be5db9d
+                  name: octavia-api-programs-3eb65110c2c4
         - emptyDir: {}
           name: sockets
         - emptyDir: {}
@@ -942,9 +938,47 @@ spec:
               - configMap:
                   name: octavia-register-programs-0b9f3cbcfaf0
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-83f73be5db9d
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-3eb65110c2c4
 apiVersion: v1
 data:
+  auth_middleware.py: |
+    """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
+
+    Usage: auth_middleware.py SCRIPT OPTION...    runs an API that has its own HTTP server
+    """
+
+    import os
+    import runpy
+    import sys
+    from typing import Any
+
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
+
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -1040,34 +1074,6 @@ data:
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
-  sitecustomize.py: |
-    """Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
-
-    import os
-    from typing import Any
-
-    import wrapt
-
-
-    def retry_login(middleware: Any) -> None:
-        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
-        create_session = middleware._create_session
-
-        def with_retries(self: Any, **options: Any) -> Any:
-            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
-            return create_session(self, **options)
-
-        middleware._create_session = with_retries
-
-
-    # Not now: eventlet must patch the standard library first.
-    @wrapt.when_imported("keystonemiddleware.auth_token")
-    def patch(module: Any) -> None:
-        retry_login(module.AuthProtocol)
-        if "AUDITED_SERVICE" in os.environ:
-            from audit_filter import add_audit_filter
-
-            add_audit_filter(module.AuthProtocol)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1080,11 +1086,18 @@ data:
     """
 
     import importlib
+    import os
+    import sys
     import tempfile
     from collections.abc import Callable, Iterable, Iterator
     from typing import IO, Any
 
     import uwsgi
+
+    # Not through PYTHONPATH, which a site's image or patch may set.
+    sys.path.insert(0, os.path.dirname(__file__))
+
+    import auth_middleware  # noqa: F401
 
     Environ = dict[str, Any]
     Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
@@ -1156,7 +1169,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-api-programs-83f73be5db9d
+  name: octavia-api-programs-3eb65110c2c4
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-conf-3937d00fafa2

@@ -62,10 +62,9 @@ test("stores that all pods reach need no volume", () => {
 test("what was sent to one of these pods is imported by it, whichever pod is asked to", () => {
   const { workloads, egress } = valuesWith({ s3: { type: "s3", ...bucket } });
   const env = workloads.api!.env!;
-  assert.deepEqual(env.slice(-3), [
+  assert.deepEqual(env.slice(-2), [
     { name: "POD_IP", field: "status.podIP" },
     { name: "OS_DEFAULT__WORKER_SELF_REFERENCE_URL", value: "http://$(POD_IP):9292" },
-    { name: "PYTHONPATH", value: "/programs" },
   ]);
   assert.ok(egress!.some(({ port, namespace }) => port === 9292 && namespace === "openstack"));
   const names = valuesOf("ReadWriteMany").workloads.api!.env!.map(({ name }) => name);

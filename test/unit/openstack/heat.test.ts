@@ -124,7 +124,7 @@ test("since 2025.1 Keystone is asked about signed requests as a service", () => 
 
 test("signatures are verified at Keystone's internal URL, as the service user, in every release", () => {
   assert.ok(cfn!.volumes!.programs!.files!.includes("heat_cfn.py"));
-  assert.ok(names(cfn!).includes("PYTHONPATH"));
+  assert.ok(cfn!.command.some((word) => word.startsWith("--set=application=heat_cfn:")));
   const { env } = valuesOf("2025.1").workloads.cfn!;
   const name = "OS_EC2AUTHTOKEN__ENDPOINT_OVERRIDE";
   assert.deepEqual(

@@ -15,8 +15,8 @@ test("requests wait in a proxy on the port of the service, as many as there are 
   assert.deepEqual([image, port, proxy], [proxyImage, 8778, { port: 18778, requests: workers }]);
   assert.ok(command.includes("--http-socket=0.0.0.0:18778"));
   assert.deepEqual(volumes!.programs!.files, [
-    "sitecustomize.py",
     "wsgi_loader.py",
+    "auth_middleware.py",
     "no-clients.sh",
     "proxy.cfg",
   ]);

@@ -45,12 +45,11 @@ test("the user's configuration wins over the service's, and that over what servi
   assert.match(files["nova.conf"]!, /^\[api\]\na = 1$/m);
 });
 
-test("configuration, scripts, /tmp and an empty state folder are all that a pod sees", () => {
+test("configuration, /tmp and an empty state folder are all that a pod sees", () => {
   const { workloads } = valuesOf({ config: { "nova.conf": {}, "api-paste.ini": {} } });
   assert.deepEqual(workloads.api!.volumes, {
     config: { path: "/etc/nova", files: ["nova.conf", "api-paste.ini"] },
     state: { path: "/var/lib/nova" },
-    programs: { path: "/programs", files: ["sitecustomize.py"] },
   });
 });
 
@@ -64,7 +63,6 @@ test("a volume at the state folder takes its place, and a pod may read fewer fil
   assert.deepEqual(workloads.api!.volumes, {
     config: { path: "/etc/nova", files: ["nova.conf"] },
     instances,
-    programs: { path: "/programs", files: ["sitecustomize.py"] },
   });
 });
 
@@ -74,7 +72,6 @@ test("programs are in the files, and in the pods that run them", () => {
   });
   assert.deepEqual(Object.keys(files), [
     "nova.conf",
-    "sitecustomize.py",
     "keys.py",
     "kubernetes_api.py",
     "register.py",
@@ -168,7 +165,7 @@ test("further workloads have addresses of their own", () => {
 test("a workload's own variables come after those of the accounts", () => {
   const own = { name: "OS_NOVA_CONFIG_DIR", value: "/etc/nova" };
   const { env } = valuesOf({ workloads: { api: { ...api, env: [own] } } }).workloads.api!;
-  assert.deepEqual([env![0]!.name, env!.at(-2)], ["DATABASE_PASSWORD", own]);
+  assert.deepEqual([env![0]!.name, env!.at(-1)], ["DATABASE_PASSWORD", own]);
 });
 
 test("the port of the nodes leads to what the catalogue names first, and to nothing else", () => {

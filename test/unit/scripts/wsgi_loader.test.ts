@@ -16,6 +16,7 @@ def chunked_read():
         raise OSError("unable to receive chunked part")
     return chunk
 sys.modules["uwsgi"] = types.SimpleNamespace(opt={"application": b"__main__:echo="}, chunked_read=chunked_read)
+sys.modules["auth_middleware"] = types.SimpleNamespace()
 sys.path.append("${programs}")
 import wsgi_loader
 wsgi_loader.MAX_BODY = 3_000_000

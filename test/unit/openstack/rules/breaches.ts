@@ -1,3 +1,4 @@
+import { auditFilter } from "../../../../components/service/rules/audit";
 import { databaseConnections, ownDatabase } from "../../../../components/service/rules/database";
 import {
   internalEndpoints,
@@ -14,6 +15,18 @@ import { type Drafts, edit, environment } from "./good-cloud";
 
 /** A rule, what breaks it, and the one message. */
 export const breaches: [Rule, (services: Drafts) => void, RegExp][] = [
+  [
+    auditFilter,
+    ({ glance }) => {
+      glance!.environment.AUDITED_SERVICE = { text: "glance" };
+      glance!.containers = [
+        { pod: "Deployment glance-api", command: ["glance-api"] },
+        { pod: "Deployment glance-audited", command: ["uwsgi", "--wsgi-file=/programs/wsgi_loader.py"] },
+        { pod: "Deployment glance-audited", command: ["sidecar"] },
+      ];
+    },
+    /^glance: Deployment glance-api: its command does not load the audit filter/,
+  ],
   [
     servicePasswords,
     edit("[database]", "[security_compliance]\npassword_regex = ^(?=.*[!@#]).{8,}$\n[database]", "keystone"),

@@ -1,6 +1,11 @@
-"""Patches keystonemiddleware in every API that validates tokens. Python loads this module at startup."""
+"""Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
+
+Usage: auth_middleware.py SCRIPT OPTION...    runs an API that has its own HTTP server
+"""
 
 import os
+import runpy
+import sys
 from typing import Any
 
 import wrapt
@@ -25,3 +30,8 @@ def patch(module: Any) -> None:
         from audit_filter import add_audit_filter
 
         add_audit_filter(module.AuthProtocol)
+
+
+if __name__ == "__main__":
+    del sys.argv[0]
+    runpy.run_path(sys.argv[0], run_name="__main__")
