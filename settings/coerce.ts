@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { numberRemedy } from "../releases/catalogue/number-text";
-
-type Type = z.core.$ZodType;
+import { definitionOf, type Type } from "./variants";
 
 /**
  * A value as people write it, in the form that the schema takes, where its meaning is certain: `"4"` and `1_000` for
@@ -13,6 +12,7 @@ export function coerce(type: Type, value: unknown): unknown {
   switch (def.type) {
     case "optional":
     case "default":
+    case "prefault":
       return coerce(def.innerType, value);
     case "object":
       return isObject(value) ? coerceObject(def.shape, value) : value;
@@ -23,13 +23,24 @@ export function coerce(type: Type, value: unknown): unknown {
     case "union":
       return "discriminator" in def && isObject(value)
         ? coerceVariant(def as z.core.$ZodDiscriminatedUnionDef, value)
-        : value;
+        : firstValid(type, value, def.options);
+    case "pipe":
+      return isObject(value) ? firstValid(type, value, [def.out]) : coerceScalar(type, value);
     default:
-      return [value, ...formsOf(def, value)].find((form) => takes(type, form)) ?? value;
+      return coerceScalar(type, value);
   }
 }
 
 const takes = (type: Type, value: unknown) => z.safeParse(type, value).success;
+
+const coerceScalar = (type: Type, value: unknown): unknown =>
+  [value, ...formsOf(definitionOf(type), value)].find((form) => takes(type, form)) ?? value;
+
+/** The value if it is valid, or else its first valid reading as one of `variants`. */
+function firstValid(type: Type, value: unknown, variants: readonly Type[]): unknown {
+  if (takes(type, value)) return value;
+  return variants.map((variant) => coerce(variant, value)).find((form) => takes(type, form)) ?? value;
+}
 
 /** Parts in which every value is the user's own; in patches even null is, which removes something. */
 const untouched = ["patches", "unchecked"];

@@ -14,7 +14,9 @@ const name = z
   );
 
 const acme = z.strictObject({
-  server: z.url({ protocol: /^https$/ }).default("https://acme-v02.api.letsencrypt.org/directory"),
+  server: z
+    .url({ protocol: /^https$/, error: "an https URL" })
+    .default("https://acme-v02.api.letsencrypt.org/directory"),
   email: z.email().optional(),
   ca: z.string().startsWith("-----BEGIN CERTIFICATE-----").optional(),
   dns: z.record(z.string(), z.json()).optional(),

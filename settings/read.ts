@@ -1,4 +1,3 @@
-import type { z } from "zod";
 import type { Draft, ServiceDefinition } from "../components/service/definition";
 import { UserError } from "../lib/error";
 import { didYouMean } from "../lib/nearest";
@@ -6,7 +5,8 @@ import { checkConfiguration, errorsOf, type Files, findingText } from "../releas
 import { checkPolicies } from "../releases/catalogue/check-policies";
 import { translateConfiguration } from "../releases/catalogue/translate";
 import { releaseOf } from "../releases/selection";
-import { coerce, remedyFor } from "./coerce";
+import { coerce } from "./coerce";
+import { schemaErrors, secretKey, secretRemedy } from "./explain";
 import { footprints, type Spec } from "./footprints";
 import { requirements, schema, type Settings, type SettingsInput } from "./schema";
 import { services } from "./services";
@@ -29,9 +29,7 @@ export function readSettings(
   const draft = draftOf(input);
   const wrong = services.flatMap((service) => wrongOptions(service, draft));
   const problems = [
-    ...(result.success
-      ? missingRequirements(result.data.services)
-      : result.error.issues.flatMap((issue) => explain(issue, input))),
+    ...(result.success ? missingRequirements(result.data.services) : schemaErrors(input)),
     ...plainSecrets(input, isSecret),
     ...services.flatMap((service) => service.wrongSettings?.(draft) ?? []),
     ...wrong,
@@ -109,10 +107,6 @@ function parse(text: string): unknown {
   }
 }
 
-/** The one setting whose value no message may show. */
-const secretKey = "imageRegistryLogin";
-const secretRemedy = `set username and password with \`pulumi config set --secret --path genestack:${secretKey}.password\``;
-
 function plainSecrets(input: Record<string, unknown>, isSecret: (key: string) => boolean): string[] {
   const key = `genestack:${secretKey}`;
   const isGiven = Object.keys(input[secretKey] ?? {}).length > 0;
@@ -134,9 +128,8 @@ function missingRequirements(services: Settings["services"]): string[] {
 export function wrongSettings(key: string, input: Record<string, unknown>): string[] {
   if (!Object.hasOwn(schema.shape, key))
     return [`genestack:${key}: unknown key${didYouMean(key, Object.keys(schema.shape))}`];
-  const result = schema.shape[key as keyof typeof schema.shape].safeParse(input[key]);
-  if (!result.success)
-    return result.error.issues.flatMap((issue) => explain({ ...issue, path: [key, ...issue.path] }, input));
+  const errors = schemaErrors(input, schema.shape[key as keyof typeof schema.shape], [key]);
+  if (errors.length > 0) return errors;
   const service = services.find(({ name }) => name === key);
   if (!service) return [];
   const draft = draftOf(input);
@@ -184,58 +177,4 @@ function wrongPolicies({ name: service }: ServiceDefinition<Spec>, draft: Draft<
   return errorsOf(checkPolicies({ service, release, policies, config })).map(
     (finding) => `genestack:${service}.policies: ${findingText(finding)}`,
   );
-}
-
-function explain(issue: z.core.$ZodIssue, input: unknown): string[] {
-  const key = `genestack:${issue.path.map(String).join(".") || "*"}`;
-  const value = issue.path.reduce<unknown>(
-    (at, part) => (at as Record<PropertyKey, unknown> | undefined)?.[part],
-    input,
-  );
-  if (issue.path[0] === secretKey && issue.code !== "unrecognized_keys")
-    return [`${key}: must have a username and a password, both strings; ${secretRemedy}`];
-  const shown = value === undefined ? "is missing" : `is ${JSON.stringify(value)}`;
-  switch (issue.code) {
-    case "unrecognized_keys":
-      return issue.keys.map(
-        (name) =>
-          `genestack:${[...issue.path, name].join(".")}: unknown key${didYouMean(name, keysAt(issue.path))}`,
-      );
-    case "invalid_value": {
-      const near = typeof value === "string" ? didYouMean(value, issue.values.map(String)) : "";
-      return [`${key}: ${shown}, must be one of ${issue.values.map(String).join(", ")}${near}`];
-    }
-    case "invalid_type": {
-      const scalar = typeof value === "number" || typeof value === "boolean";
-      const remedy = issue.expected === "string" && scalar ? `; write "${value}"` : remedyFor(value);
-      return [`${key}: ${shown}, must be of type ${issue.expected}${remedy}`];
-    }
-    case "invalid_union": {
-      const inner = issue.errors.flat().filter((one) => one.path.length > 0);
-      if (inner.length > 0)
-        return inner.flatMap((one) => explain({ ...one, path: [...issue.path, ...one.path] }, input));
-      return [`${key}: ${shown}, which matches none of the allowed types`];
-    }
-    case "invalid_key":
-      return issue.issues.map(({ message }) => `${key}: its name must be ${message}`);
-    default:
-      return [
-        `${key}: ${shown}, must be ${issue.message.replace(/^Invalid input: /, "")}${remedyFor(value)}`,
-      ];
-  }
-}
-
-/** The keys that the schema knows at a path, through lists and optional parts. */
-function keysAt(path: PropertyKey[]): string[] {
-  let at: any = schema;
-  for (const part of path) {
-    at = unwrap(at);
-    at = at?.shape?.[part] ?? at?.element ?? at?.valueType;
-  }
-  return Object.keys(unwrap(at)?.shape ?? {});
-}
-
-function unwrap(type: any): any {
-  while (type?.def?.innerType) type = type.def.innerType;
-  return type;
 }

@@ -18,7 +18,7 @@ export const storageName = z
   .string()
   .regex(
     /^[a-z][a-z0-9-]{0,24}[a-z0-9]$/,
-    "a name of lowercase letters, digits and dashes, such as rbd or nfs-slow",
+    "2 to 26 lowercase letters, digits and dashes, starting with a letter, such as rbd or nfs-slow",
   );
 
 export const cephPool = z.strictObject({

@@ -144,3 +144,22 @@ test("options whose texts may mean several things are refused with the right for
   assert.match(glance("enabled_import_methods", "['web-download']"), /must be a list .*write \[/);
   assert.match(glance("workers", "two"), /workers = "two": must be an integer/);
 });
+
+test("backup, monitoring, gateway and prices accept the same spellings as other settings", () => {
+  const certificate = { secret: "tls" };
+  const envoy = { service: { spec: { loadBalancerIP: null, healthCheckNodePort: "1" } } };
+  assert.deepEqual(
+    read({
+      backup: { keep: { points: "7" }, target: { type: "Volume", size: "80 GiB" } },
+      monitoring: { enabled: "yes", storage: { size: "1.5Gi" } },
+      gateway: { certificate, envoy, externalTrafficPolicy: "cluster", proxyProtocol: "true" },
+      cloudkitty: { prices: { instance: "0.1" } },
+    }),
+    read({
+      backup: { keep: { points: 7 }, target: { type: "volume", size: "80Gi" } },
+      monitoring: { enabled: true, storage: { size: "1536Mi" } },
+      gateway: { certificate, envoy, externalTrafficPolicy: "Cluster", proxyProtocol: true },
+      cloudkitty: { prices: { instance: 0.1 } },
+    }),
+  );
+});
