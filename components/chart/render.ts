@@ -27,8 +27,8 @@ export interface RenderArgs {
   /** Changes to the rendered objects, in order. */
   patches?: Patch[];
   transformers?: Transformers;
-  /** A last change to the objects, after patches and transformers. Content hashes in names follow it. */
-  postRender?: (objects: KubeObject[]) => KubeObject[];
+  /** A last change to the objects, after the patches and transformers that `rendered` lacks. Content hashes in names follow it. */
+  postRender?: (objects: KubeObject[], rendered: KubeObject[]) => KubeObject[];
   /** Called with the objects after all that; what it throws stops the program before anything is applied. */
   check?: (objects: KubeObject[]) => void;
   /** The Kubernetes version that the chart sees. Default: v1.33.0, the oldest supported one. */
@@ -81,7 +81,7 @@ export function prepareObjects(documents: unknown[], args: Omit<RenderArgs, "rel
   const objects = withoutForeignHooks(objectsOf(documents, chartName(args.chart), namespace));
   const rendered = withResources(objects, transformers?.resources, namespace);
   const changed = transform(applyPatches(rendered, args.patches), transformers);
-  const prepared = renameChanged(rendered, args.postRender?.(changed) ?? changed);
+  const prepared = renameChanged(rendered, args.postRender?.(changed, rendered) ?? changed);
   args.check?.(prepared);
   return prepared;
 }

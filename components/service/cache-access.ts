@@ -28,18 +28,16 @@ export function cacheUsers(
     .map(([name]) => name);
 }
 
-/** Admits these components of a service to memcached, which has no authentication and holds tokens. Default: all of them. */
+/** Admits these components of a service to memcached, which has no authentication and holds tokens. */
 export function cachePolicies(
   { namespace, endpointLabels }: Cache,
   name: string,
-  components?: string[],
+  components: string[],
 ): KubeObject[] {
-  if (!endpointLabels || components?.length === 0) return [];
+  if (!endpointLabels || components.length === 0) return [];
   const podSelector = {
     matchLabels: { "app.kubernetes.io/name": name },
-    ...(components && {
-      matchExpressions: [{ key: "app.kubernetes.io/component", operator: "In", values: components }],
-    }),
+    matchExpressions: [{ key: "app.kubernetes.io/component", operator: "In", values: components }],
   };
   return [
     {

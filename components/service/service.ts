@@ -18,6 +18,7 @@ import { decoupleJobs } from "./job-config";
 import { limitsSecrets } from "./limits";
 import type { DatabaseMetrics } from "./metrics";
 import { withProgramFolders } from "./program-folders";
+import { reconfiguredComponents } from "./reconfigured";
 import { internalUrl } from "./service-url";
 import { serviceValues } from "./service-values";
 import type { Exposure, Surroundings } from "./surroundings";
@@ -178,8 +179,7 @@ export class OpenStackService extends pulumi.ComponentResource {
       others: pulumi.output(args.after ?? []),
       routes: args.routesAfter ?? [],
     };
-    // A patch may give any pod a use for the cache.
-    const cacheClients = args.patches?.length ? undefined : cacheUsers(description, values, args.cache);
+    const cacheClients = cacheUsers(description, values, args.cache);
     const objects = new HelmChart(
       `${name}-chart`,
       {
@@ -190,9 +190,12 @@ export class OpenStackService extends pulumi.ComponentResource {
         patches: args.patches,
         transformers: { resources: hostDatabasePolicies(values, args.database) },
         // After the patches: one that opens all of a service's NetworkPolicies must not open memcached.
-        postRender: (objects) => [
+        postRender: (objects, rendered) => [
           ...decoupleJobs(objects, description),
-          ...cachePolicies(args.cache, description.name, cacheClients),
+          // A patch may give a pod a use for the cache.
+          ...cachePolicies(args.cache, description.name, [
+            ...new Set([...cacheClients, ...reconfiguredComponents(rendered, objects)]),
+          ]),
         ],
         check: (objects) => {
           this.rendered = objects;
