@@ -31,8 +31,9 @@ export function fieldsOf(type: Type): Map<string, Type> {
 /** The variant that an invalid object or list was meant to be, if one fits better than all others. */
 export function intendedVariant(type: Type, value: unknown): Type | undefined {
   const kinds = Array.isArray(value) ? ["array"] : isObject(value) ? ["object", "record"] : [];
-  const [best, second] = variantsOf(type)
-    .filter((variant) => kinds.includes(definitionOf(variant).type))
+  const candidates = variantsOf(type).filter((variant) => kinds.includes(definitionOf(variant).type));
+  if (candidates.length <= 1) return candidates[0];
+  const [best, second] = candidates
     .map((variant) => ({ variant, score: score(fieldsOf(variant), value as object) }))
     .sort((a, b) => b.score - a.score);
   return best?.score === second?.score ? undefined : best?.variant;

@@ -27,7 +27,7 @@ export interface RenderArgs {
   /** Changes to the rendered objects, in order. */
   patches?: Patch[];
   transformers?: Transformers;
-  /** A last change to the objects, after the patches and transformers that `rendered` lacks. Content hashes in names follow it. */
+  /** A last change to the objects, after patches and transformers. `rendered` is unpatched. Content hashes in names follow it. */
   postRender?: (objects: KubeObject[], rendered: KubeObject[]) => KubeObject[];
   /** Called with the objects after all that; what it throws stops the program before anything is applied. */
   check?: (objects: KubeObject[]) => void;
