@@ -8,7 +8,7 @@ import { definitionOf, type Type } from "./variants";
  * had several forms. Everything else stays as it is, for the schema to refuse.
  */
 export function coerce(type: Type, value: unknown): unknown {
-  const { def } = (type as z.core.$ZodTypes)._zod;
+  const def = definitionOf(type);
   switch (def.type) {
     case "optional":
     case "default":
@@ -75,7 +75,7 @@ function coerceVariant(
   value: Record<string, unknown>,
 ): unknown {
   const variant = options.find((option) => {
-    const { def } = (option as z.core.$ZodTypes)._zod;
+    const def = definitionOf(option);
     const name = def.type === "object" ? def.shape[discriminator] : undefined;
     return name && takes(name, coerce(name, value[discriminator]));
   });

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { labels } from "../components/chart/label-settings";
 import { patches } from "../components/chart/patch-settings";
 
 /*
@@ -35,7 +36,7 @@ const envoyPatch = z
     metadata: z
       .strictObject({
         annotations: z.record(z.string(), z.string()).optional(),
-        labels: z.record(z.string(), z.string()).optional(),
+        labels: labels.optional(),
       })
       .optional(),
     spec: z.record(z.string(), z.json()).optional(),

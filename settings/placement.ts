@@ -1,26 +1,13 @@
 import { z } from "zod";
+import { labelKey, labels, labelValue } from "../components/chart/label-settings";
 import type { Settings } from "./schema";
-
-const labelName = /^[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$/;
-const labelPrefix = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?\//;
-
-/** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */
-const key = z
-  .string()
-  .refine(
-    (text) => labelName.test(text.replace(labelPrefix, "")),
-    "a Kubernetes key such as dedicated or node-role.kubernetes.io/control-plane",
-  );
-const value = z
-  .string()
-  .refine((text) => text === "" || labelName.test(text), "up to 63 letters, digits, dots and dashes");
 
 /** The API server's own rules, so that a mistake stops the preview: validateTolerations in pkg/apis/core/validation. */
 const toleration = z
   .strictObject({
-    key: key.optional(),
+    key: labelKey.optional(),
     operator: z.enum(["Equal", "Exists"]).optional(),
-    value: value.optional(),
+    value: labelValue.optional(),
     effect: z.enum(["NoSchedule", "PreferNoSchedule", "NoExecute"]).optional(),
     tolerationSeconds: z.int().min(0).optional(),
   })
@@ -39,7 +26,7 @@ const toleration = z
 export type Toleration = z.output<typeof toleration>;
 
 const role = z
-  .strictObject({ labels: z.record(key, value).optional(), tolerations: z.array(toleration).default([]) })
+  .strictObject({ labels: labels.optional(), tolerations: z.array(toleration).default([]) })
   .prefault({});
 
 /** `genestack:nodes`: the labels that select the nodes of each role, and the taints that its pods tolerate. */

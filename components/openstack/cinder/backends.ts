@@ -1,12 +1,11 @@
 import { createHash } from "node:crypto";
 import { z } from "zod";
 import { anySize } from "../../../lib/quantities";
+import { labels } from "../../chart/label-settings";
 import { environmentName, type Configuration, type Groups } from "../../service/configuration";
 import { PROGRAMS } from "../../service/program";
 import { type Access, ceph, cephPool } from "../../service/storage";
 import type { EnvValues } from "../../service/values";
-
-const labels = z.record(z.string(), z.string());
 
 const driverOptions = z.looseObject({ volume_driver: z.string().min(1) }).superRefine((options, context) => {
   for (const name of ["volume_backend_name", "backend_host"])

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { labels } from "../../chart/label-settings";
 import { patches } from "../../chart/patch-settings";
 import type { CloudSpec } from "../../service/cloud-spec";
 import { nodeNetwork, serviceSettings, storage } from "../../service/settings";
@@ -46,8 +47,6 @@ const providerNetworks = z
     const bridges = Object.values(networks).map(({ bridge }) => bridge);
     return new Set(bridges).size === bridges.length;
   }, "networks with different bridges");
-
-const labels = z.record(z.string().min(1), z.string());
 
 const network = {
   datapath: z.enum(["system", "userspace"]).optional(),

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { type Config, config } from "../../../releases/catalogue/types";
+import { labels } from "../../chart/label-settings";
 import type { Groups } from "../../service/configuration";
 import { consumer, type Workload } from "../../service/description";
 import { helperPath, helperVolume } from "../../service/helpers";
@@ -17,7 +18,7 @@ import {
   serversMove,
 } from "./migration";
 
-const nodes = z.record(z.string(), z.string()).optional();
+const nodes = labels.optional();
 
 /** Servers that exist in Nova's books only: for trials. `nodes`: labels of the nodes; default: all nodes. */
 const fakeDriver = z.strictObject({ driver: z.literal("fake"), nodes });

@@ -3,6 +3,7 @@ import { UserError } from "../../../lib/error";
 import { checkConfiguration, errorsOf, findingText } from "../../../releases/catalogue/check";
 import { images, pinned } from "../../../releases/images";
 import { releaseOf } from "../../../releases/selection";
+import { labels } from "../../chart/label-settings";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { Draft } from "../../service/definition";
 import { configuration, nodeNetwork, purgingSettings } from "../../service/settings";
@@ -10,9 +11,7 @@ import { backendsOf, type CinderSpec } from "../cinder/settings";
 import { compute, usualNodes } from "./compute";
 
 const computeGroup = z.strictObject({
-  label: z
-    .record(z.string(), z.string())
-    .refine((labels) => Object.keys(labels).length === 1, "one label, such as { cpus: pinned }"),
+  label: labels.refine((label) => Object.keys(label).length === 1, "one label, such as { cpus: pinned }"),
   config: configuration.optional(),
 });
 

@@ -68,3 +68,20 @@ for (const [settings, message] of [
   ],
 ] as const)
   test(`one mistake gives one error: ${message}`, () => assert.deepEqual(errors(settings), [message]));
+
+test("every setting with labels refuses those that Kubernetes would reject halfway through an update", () => {
+  const places = (labels: object) => [
+    { nodes: { compute: { labels } } },
+    { neutron: { nodes: labels } },
+    { neutron: { gateways: labels } },
+    { nova: { compute: { driver: "libvirt", nodes: labels } } },
+    { nova: { computeGroups: { pinned: { label: labels } } } },
+    { cinder: { backends: { local: { type: "lvm", volumeGroup: "cinder", nodes: labels } } } },
+  ];
+  for (const settings of places({ "node-role.kubernetes.io/worker": "" }))
+    assert.deepEqual(errors(settings), []);
+  for (const settings of places({ "rack=1": "" }))
+    assert.match(errors(settings).join(), /rack=1: its name must be a Kubernetes key/);
+  for (const settings of places({ rack: "row 1" }))
+    assert.match(errors(settings).join(), /rack: is "row 1", must be up to 63 letters/);
+});
