@@ -58,7 +58,7 @@ function parse(pointer: string): string[] {
     .map((part) => part.replaceAll("~1", "/").replaceAll("~0", "~"));
 }
 
-function read(document: Json, pointer: string): Json {
+export function read(document: Json, pointer: string): Json {
   return parse(pointer).reduce(step, document);
 }
 

@@ -1,4 +1,5 @@
 import { messageOf, UserError } from "../../lib/error";
+import { fragileIndexes } from "./fragile-index";
 import { isObject, type Json, type JsonObject } from "./json";
 import { applyJsonPatch, type JsonPatchOperation } from "./json-patch";
 import { mergeRules } from "./merge-keys";
@@ -17,15 +18,19 @@ export interface Patch {
   patch: JsonObject | JsonPatchOperation[];
 }
 
+export type Warn = (message: string) => void;
+
 /** The objects after the patches, applied in order; the given objects are not changed. */
-export function applyPatches(objects: KubeObject[], patches: Patch[] = []): KubeObject[] {
+export function applyPatches(objects: KubeObject[], patches: Patch[] = [], warn?: Warn): KubeObject[] {
   return patches.reduce((current, patch, index) => {
     const chosen = new Set(select(current, patch.target, `patch ${index + 1}`));
-    return current.flatMap((object) => (chosen.has(object) ? patched(object, patch, index + 1) : object));
+    return current.flatMap((object) =>
+      chosen.has(object) ? patched(object, patch, index + 1, warn) : object,
+    );
   }, objects);
 }
 
-function patched(object: KubeObject, { patch }: Patch, number: number): KubeObject[] {
+function patched(object: KubeObject, { patch }: Patch, number: number, warn?: Warn): KubeObject[] {
   if (!Array.isArray(patch) && patch.$patch === "delete") return [];
   let result: Json;
   try {
@@ -34,6 +39,9 @@ function patched(object: KubeObject, { patch }: Patch, number: number): KubeObje
   } catch (error) {
     throw new UserError(`patch ${number} does not apply to ${describe(object)}`, { why: messageOf(error) });
   }
+  if (warn && Array.isArray(patch))
+    for (const warning of fragileIndexes(object as Json, patch))
+      warn(`patch ${number} on ${describe(object)}: ${warning}`);
   return [result as unknown as KubeObject];
 }
 

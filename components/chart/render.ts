@@ -6,7 +6,7 @@ import { objectsOf } from "./documents";
 import { withoutForeignHooks } from "./hooks";
 import type { Values } from "./json";
 import { DEFAULT_KUBE_VERSION, type KubeObject } from "./object";
-import { applyPatches, type Patch } from "./patch";
+import { applyPatches, type Patch, type Warn } from "./patch";
 import { chartArchive, type RemoteChart } from "./remote-chart";
 import { renameChanged } from "./rename";
 import { transform, type Transformers, withResources } from "./transformers";
@@ -72,15 +72,19 @@ async function render(args: RenderArgs, options?: pulumi.InvokeOptions): Promise
   } catch (error) {
     throw renderingError(chartName(chart), messageOf(error));
   }
-  return prepareObjects(answer.result, args);
+  return prepareObjects(answer.result, args, (message) => void pulumi.log.warn(message));
 }
 
 /** What happens to a chart's documents after rendering, without Pulumi. Hook annotations stay, for the order. */
-export function prepareObjects(documents: unknown[], args: Omit<RenderArgs, "releaseName">): KubeObject[] {
+export function prepareObjects(
+  documents: unknown[],
+  args: Omit<RenderArgs, "releaseName">,
+  warn?: Warn,
+): KubeObject[] {
   const { namespace, transformers } = args;
   const objects = withoutForeignHooks(objectsOf(documents, chartName(args.chart), namespace));
   const rendered = withResources(objects, transformers?.resources, namespace);
-  const changed = transform(applyPatches(rendered, args.patches), transformers);
+  const changed = transform(applyPatches(rendered, args.patches, warn), transformers);
   const prepared = renameChanged(rendered, args.postRender?.(changed, rendered) ?? changed);
   args.check?.(prepared);
   return prepared;
