@@ -285,9 +285,7 @@ export function wsgi(
     command: (workers, port = options.port) => [
       `${environment}/bin/uwsgi`,
       `--http-socket=0.0.0.0:${port}`,
-      "--wsgi-file",
-      `${PROGRAMS}/wsgi_loader.py`,
-      `--set=application=${application}`,
+      `--wsgi-file=${PROGRAMS}/wsgi_loader.py`,
       `--processes=${workers}`,
       `--threads=${threads}`,
       "--master",
@@ -308,6 +306,8 @@ export function wsgi(
       "--harakiri=300",
       "--log-x-forwarded-for",
       ...more,
+      // New arguments go last: JSON patches address the others by index.
+      `--set=application=${application}`,
     ],
   };
 }

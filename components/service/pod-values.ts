@@ -49,8 +49,8 @@ export function podValues(
     env: [
       ...(accounts ? sharedEnvironment(description, { ...around, keystone }, databases) : []),
       ...(hasPolicies ? [policyVariable] : []),
-      ...hostCacheEnvironment({ host }, configurations, around.cache),
       ...env,
+      ...hostCacheEnvironment({ host }, configurations, around.cache),
     ],
     volumes: {
       ...(read.length > 0 ? { config: { path: `/etc/${name}`, files: read } } : {}),
@@ -82,7 +82,10 @@ const policyVariable: EnvValues = { name: environmentName("oslo_policy", "policy
 
 /** The volume with the programs that are named in commands or besides, and what they import of each other. */
 function programs(commands: string[][], others: string[] = []): Record<string, VolumeValues> {
-  const words = commands.flat().filter((word) => word.startsWith(`${PROGRAMS}/`));
+  const words = commands
+    .flat()
+    .map((word) => word.replace(/^--wsgi-file=/, ""))
+    .filter((word) => word.startsWith(`${PROGRAMS}/`));
   const files = withImports([...others, ...words.map((word) => word.slice(PROGRAMS.length + 1))]);
   return files.length > 0 ? { programs: { path: PROGRAMS, files } } : {};
 }

@@ -31,7 +31,7 @@ test("The public image of each service has what the programs import that run in 
       const [, service] = /^quay\.io\/airshipit\/(\w+):2024\.1-/.exec(container.image) ?? [];
       if (service === undefined) continue;
       const json = JSON.stringify(container);
-      for (const [, program] of json.matchAll(/"\/programs\/(\w+\.py)"/g))
+      for (const [, program] of json.matchAll(/["=]\/programs\/(\w+\.py)"/g))
         for (const module of importsOf(program!).filter((name) => isLoaded(name, json))) {
           const owner = imageWith[module] ?? service;
           (wanted[packages[owner] ?? owner] ??= new Set()).add(module);

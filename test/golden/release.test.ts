@@ -16,8 +16,8 @@ test("An unquoted genestack:release selects the images, and the preview warns ab
       .containers[0];
   assert.match(container("keystone-api").image, /:2024\.1-/);
   assert.match(container("nova-api").image, /:2026\.1-/);
-  assert.match(container("nova-api").command.join(" "), /=nova_api:application= /);
-  assert.match(container("nova-metadata").command.join(" "), /=nova\.wsgi\.metadata:application= /);
+  assert.match(container("nova-api").command.join(" "), /=nova_api:application=$/);
+  assert.match(container("nova-metadata").command.join(" "), /=nova\.wsgi\.metadata:application=$/);
   assert.match(JSON.stringify(diagnostics), /keystone: unfixed advisories include OSSA-2026-005/);
   assert.match(JSON.stringify(diagnostics), /never run OpenStack 2025\.2 \(glance\)/);
 });

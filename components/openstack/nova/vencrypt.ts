@@ -6,7 +6,7 @@ const path = "/console-certificates";
 
 /** The key by which QEMU and the console proxy authenticate each other. It opens nothing but consoles. */
 export const consoleVolume = {
-  "console-certificates": { ...certificatesVolume, path, keys: ["vnc.key", "vnc.crt", "vnc-ca.crt"] },
+  vencrypt: { ...certificatesVolume, path, keys: ["vnc.key", "vnc.crt", "vnc-ca.crt"] },
 };
 
 const certificateOptions = {

@@ -3,7 +3,7 @@
 uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
 Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
        APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
        --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
 """

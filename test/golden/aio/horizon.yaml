@@ -39,9 +39,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18080
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=openstack_dashboard.wsgi:application=
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=1
             - --threads=4
             - --master
@@ -60,6 +58,7 @@ spec:
             - --offload-threads=1
             - --route=^/api/glance/images/$ harakiri:3600
             - --route-if=ishigher:${CONTENT_LENGTH};17179869184 return:413
+            - --set=application=openstack_dashboard.wsgi:application=
           env:
             - name: DJANGO_SETTINGS_MODULE
               value: openstack_dashboard.settings
@@ -282,7 +281,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-dashboard-programs-aa3f0b7fe35e
+                  name: horizon-dashboard-programs-9df6118a0dd5
         - emptyDir: {}
           name: state
         - emptyDir:
@@ -329,7 +328,7 @@ spec:
     kind: Deployment
     name: horizon-dashboard
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-aa3f0b7fe35e
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-9df6118a0dd5
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -556,7 +555,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -645,7 +644,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-dashboard-programs-aa3f0b7fe35e
+  name: horizon-dashboard-programs-9df6118a0dd5
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-heat-policy-yaml-39d75b590d1b

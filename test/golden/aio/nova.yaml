@@ -82,8 +82,6 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-            - name: OS_CACHE__MEMCACHE_SERVERS
-              value: cache-proxy.openstack.svc:11211
             - name: OS_DEFAULT__HOST
               valueFrom:
                 fieldRef:
@@ -100,6 +98,8 @@ spec:
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
             - name: CLUSTER_DOMAIN
               value: cluster.local
+            - name: OS_CACHE__MEMCACHE_SERVERS
+              value: cache-proxy.openstack.svc:11211
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -239,8 +239,6 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-            - name: OS_CACHE__MEMCACHE_SERVERS
-              value: cache-proxy.openstack.svc:11211
             - name: OS_DEFAULT__HOST
               valueFrom:
                 fieldRef:
@@ -257,6 +255,8 @@ spec:
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
             - name: CLUSTER_DOMAIN
               value: cluster.local
+            - name: OS_CACHE__MEMCACHE_SERVERS
+              value: cache-proxy.openstack.svc:11211
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           name: libvirt
@@ -354,8 +354,6 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-            - name: OS_CACHE__MEMCACHE_SERVERS
-              value: cache-proxy.openstack.svc:11211
             - name: OS_DEFAULT__HOST
               valueFrom:
                 fieldRef:
@@ -372,6 +370,8 @@ spec:
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
             - name: CLUSTER_DOMAIN
               value: cluster.local
+            - name: OS_CACHE__MEMCACHE_SERVERS
+              value: cache-proxy.openstack.svc:11211
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           name: node-identity
@@ -596,9 +596,6 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
-            - mountPath: /console-certificates
-              name: console-certificates
-              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
@@ -627,6 +624,9 @@ spec:
               name: state
             - mountPath: /run/udev
               name: udev
+              readOnly: true
+            - mountPath: /console-certificates
+              name: vencrypt
               readOnly: true
       dnsPolicy: ClusterFirstWithHostNet
       enableServiceLinks: false
@@ -663,9 +663,6 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
-            - mountPath: /console-certificates
-              name: console-certificates
-              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
@@ -694,6 +691,9 @@ spec:
               name: state
             - mountPath: /run/udev
               name: udev
+              readOnly: true
+            - mountPath: /console-certificates
+              name: vencrypt
               readOnly: true
         - command:
             - /bin/sh
@@ -725,9 +725,6 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
-            - mountPath: /console-certificates
-              name: console-certificates
-              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
@@ -760,6 +757,9 @@ spec:
             - mountPath: /run/udev
               name: udev
               readOnly: true
+            - mountPath: /console-certificates
+              name: vencrypt
+              readOnly: true
       priorityClassName: openstack-infrastructure
       securityContext:
         fsGroup: 0
@@ -776,17 +776,6 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
-        - name: console-certificates
-          secret:
-            defaultMode: 288
-            items:
-              - key: vnc.key
-                path: vnc.key
-              - key: vnc.crt
-                path: vnc.crt
-              - key: vnc-ca.crt
-                path: vnc-ca.crt
-            secretName: nova-node-certificates
         - hostPath:
             path: /dev
             type: DirectoryOrCreate
@@ -836,6 +825,17 @@ spec:
             path: /run/udev
             type: DirectoryOrCreate
           name: udev
+        - name: vencrypt
+          secret:
+            defaultMode: 288
+            items:
+              - key: vnc.key
+                path: vnc.key
+              - key: vnc.crt
+                path: vnc.crt
+              - key: vnc-ca.crt
+                path: vnc-ca.crt
+            secretName: nova-node-certificates
         - hostPath:
             path: /etc
             type: DirectoryOrCreate
@@ -886,9 +886,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18774
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=nova.api.openstack.compute.wsgi:init_application
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=1
             - --threads=1
             - --master
@@ -903,6 +901,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=nova.api.openstack.compute.wsgi:init_application
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -1121,7 +1120,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-b6b1e594b29d
+                  name: nova-api-programs-2902ed5a808b
         - emptyDir: {}
           name: state
 ---
@@ -1169,9 +1168,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18775
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=nova.api.metadata.wsgi:init_application
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=1
             - --threads=1
             - --master
@@ -1186,6 +1183,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=nova.api.metadata.wsgi:init_application
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -1409,7 +1407,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-b6b1e594b29d
+                  name: nova-api-programs-2902ed5a808b
         - emptyDir: {}
           name: state
 ---
@@ -1530,11 +1528,11 @@ spec:
             - mountPath: /etc/nova
               name: config
               readOnly: true
-            - mountPath: /console-certificates
-              name: console-certificates
-              readOnly: true
             - mountPath: /var/lib/nova
               name: state
+            - mountPath: /console-certificates
+              name: vencrypt
+              readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 42424
@@ -1586,7 +1584,9 @@ spec:
             sources:
               - configMap:
                   name: nova-conf-5fe3d990d9e7
-        - name: console-certificates
+        - emptyDir: {}
+          name: state
+        - name: vencrypt
           secret:
             defaultMode: 288
             items:
@@ -1597,8 +1597,6 @@ spec:
               - key: vnc-ca.crt
                 path: vnc-ca.crt
             secretName: nova-node-certificates
-        - emptyDir: {}
-          name: state
 ---
 # kubernetes:apps/v1:StatefulSet nova-chart/StatefulSet/openstack/nova-conductor
 apiVersion: apps/v1
@@ -4711,7 +4709,7 @@ metadata:
   name: nova-api-conf-ce5838ed5f2c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-b6b1e594b29d
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-2902ed5a808b
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -4818,7 +4816,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -4907,7 +4905,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-b6b1e594b29d
+  name: nova-api-programs-2902ed5a808b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a

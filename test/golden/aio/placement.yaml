@@ -40,9 +40,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18778
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=placement.wsgi:init_application
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=1
             - --threads=1
             - --master
@@ -57,6 +55,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=placement.wsgi:init_application
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -233,7 +232,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: placement-api-programs-b6b1e594b29d
+                  name: placement-api-programs-2902ed5a808b
         - emptyDir: {}
           name: state
 ---
@@ -622,7 +621,7 @@ spec:
               - configMap:
                   name: placement-register-programs-e7600487da99
 ---
-# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-b6b1e594b29d
+# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-2902ed5a808b
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -729,7 +728,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -818,7 +817,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-api-programs-b6b1e594b29d
+  name: placement-api-programs-2902ed5a808b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-conf-52abd7734db4

@@ -41,9 +41,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:19311
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=config:/var/lib/openstack/etc/barbican/barbican-api-paste.ini
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=1
             - --master
@@ -58,6 +56,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=config:/var/lib/openstack/etc/barbican/barbican-api-paste.ini
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -241,7 +240,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-api-programs-b6b1e594b29d
+                  name: barbican-api-programs-2902ed5a808b
         - emptyDir: {}
           name: state
 ---
@@ -929,7 +928,7 @@ spec:
               - configMap:
                   name: barbican-register-programs-1844e2de60ed
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-b6b1e594b29d
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-2902ed5a808b
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1036,7 +1035,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -1125,7 +1124,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-api-programs-b6b1e594b29d
+  name: barbican-api-programs-2902ed5a808b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-conf-f50e789788ca

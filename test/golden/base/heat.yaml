@@ -40,9 +40,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18004
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=heat.httpd.heat_api:init_application
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=2
             - --master
@@ -57,6 +55,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=heat.httpd.heat_api:init_application
           env:
             - name: QUEUE_PASSWORD
               valueFrom:
@@ -242,7 +241,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-api-programs-b6b1e594b29d
+                  name: heat-api-programs-2902ed5a808b
         - emptyDir: {}
           name: state
 ---
@@ -288,9 +287,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18000
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=heat_cfn:init_application
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=2
             - --master
@@ -306,6 +303,7 @@ spec:
             - --harakiri=300
             - --log-x-forwarded-for
             - --disable-logging
+            - --set=application=heat_cfn:init_application
           env:
             - name: QUEUE_PASSWORD
               valueFrom:
@@ -491,7 +489,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-cfn-programs-02c81c1bfe19
+                  name: heat-cfn-programs-e6694ae1e096
         - emptyDir: {}
           name: state
 ---
@@ -1671,7 +1669,7 @@ spec:
               - configMap:
                   name: heat-register-programs-a660d8e8ba1b
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-b6b1e594b29d
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-2902ed5a808b
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1778,7 +1776,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -1867,10 +1865,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-api-programs-b6b1e594b29d
+  name: heat-api-programs-2902ed5a808b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-02c81c1bfe19
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-e6694ae1e096
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -2014,7 +2012,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -2103,7 +2101,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-cfn-programs-02c81c1bfe19
+  name: heat-cfn-programs-e6694ae1e096
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-7e5cc95fda06

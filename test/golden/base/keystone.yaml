@@ -39,9 +39,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:15000
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=keystone_api:application=
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=1
             - --master
@@ -56,6 +54,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=keystone_api:application=
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -236,7 +235,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-api-programs-97bf9ac8df7e
+                  name: keystone-api-programs-aae2547280a7
         - emptyDir: {}
           name: state
 ---
@@ -1781,7 +1780,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-97bf9ac8df7e
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-aae2547280a7
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1920,7 +1919,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -2009,7 +2008,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-api-programs-97bf9ac8df7e
+  name: keystone-api-programs-aae2547280a7
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-py-71ee6b9e967c

@@ -82,8 +82,6 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-            - name: OS_CACHE__MEMCACHE_SERVERS
-              value: cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
             - name: OS_DEFAULT__HOST
               valueFrom:
                 fieldRef:
@@ -100,6 +98,8 @@ spec:
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
             - name: CLUSTER_DOMAIN
               value: cluster.local
+            - name: OS_CACHE__MEMCACHE_SERVERS
+              value: cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
           image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -277,8 +277,6 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-            - name: OS_CACHE__MEMCACHE_SERVERS
-              value: cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
             - name: OS_DEFAULT__HOST
               valueFrom:
                 fieldRef:
@@ -295,6 +293,8 @@ spec:
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
             - name: CLUSTER_DOMAIN
               value: cluster.local
+            - name: OS_CACHE__MEMCACHE_SERVERS
+              value: cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
           image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           name: libvirt
@@ -393,8 +393,6 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-            - name: OS_CACHE__MEMCACHE_SERVERS
-              value: cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
             - name: OS_DEFAULT__HOST
               valueFrom:
                 fieldRef:
@@ -411,6 +409,8 @@ spec:
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
             - name: CLUSTER_DOMAIN
               value: cluster.local
+            - name: OS_CACHE__MEMCACHE_SERVERS
+              value: cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
           image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
           name: node-identity
@@ -658,9 +658,6 @@ spec:
             - mountPath: /node-certificates
               name: certificates
               readOnly: true
-            - mountPath: /console-certificates
-              name: console-certificates
-              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
@@ -689,6 +686,9 @@ spec:
               name: state
             - mountPath: /run/udev
               name: udev
+              readOnly: true
+            - mountPath: /console-certificates
+              name: vencrypt
               readOnly: true
       dnsPolicy: ClusterFirstWithHostNet
       enableServiceLinks: false
@@ -728,9 +728,6 @@ spec:
             - mountPath: /node-certificates
               name: certificates
               readOnly: true
-            - mountPath: /console-certificates
-              name: console-certificates
-              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
@@ -759,6 +756,9 @@ spec:
               name: state
             - mountPath: /run/udev
               name: udev
+              readOnly: true
+            - mountPath: /console-certificates
+              name: vencrypt
               readOnly: true
         - command:
             - /bin/sh
@@ -793,9 +793,6 @@ spec:
             - mountPath: /node-certificates
               name: certificates
               readOnly: true
-            - mountPath: /console-certificates
-              name: console-certificates
-              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
@@ -828,6 +825,9 @@ spec:
             - mountPath: /run/udev
               name: udev
               readOnly: true
+            - mountPath: /console-certificates
+              name: vencrypt
+              readOnly: true
       nodeSelector:
         openstack-compute-node: enabled
       priorityClassName: openstack-infrastructure
@@ -849,17 +849,6 @@ spec:
         - name: certificates
           secret:
             defaultMode: 288
-            secretName: nova-node-certificates
-        - name: console-certificates
-          secret:
-            defaultMode: 288
-            items:
-              - key: vnc.key
-                path: vnc.key
-              - key: vnc.crt
-                path: vnc.crt
-              - key: vnc-ca.crt
-                path: vnc-ca.crt
             secretName: nova-node-certificates
         - hostPath:
             path: /dev
@@ -910,6 +899,17 @@ spec:
             path: /run/udev
             type: DirectoryOrCreate
           name: udev
+        - name: vencrypt
+          secret:
+            defaultMode: 288
+            items:
+              - key: vnc.key
+                path: vnc.key
+              - key: vnc.crt
+                path: vnc.crt
+              - key: vnc-ca.crt
+                path: vnc-ca.crt
+            secretName: nova-node-certificates
         - hostPath:
             path: /etc
             type: DirectoryOrCreate
@@ -960,9 +960,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18774
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=nova.api.openstack.compute.wsgi:init_application
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=1
             - --master
@@ -977,6 +975,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=nova.api.openstack.compute.wsgi:init_application
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -1195,7 +1194,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-b6b1e594b29d
+                  name: nova-api-programs-2902ed5a808b
         - emptyDir: {}
           name: state
 ---
@@ -1243,9 +1242,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18775
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=nova.api.metadata.wsgi:init_application
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=1
             - --master
@@ -1260,6 +1257,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=nova.api.metadata.wsgi:init_application
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -1483,7 +1481,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-b6b1e594b29d
+                  name: nova-api-programs-2902ed5a808b
         - emptyDir: {}
           name: state
 ---
@@ -1604,11 +1602,11 @@ spec:
             - mountPath: /etc/nova
               name: config
               readOnly: true
-            - mountPath: /console-certificates
-              name: console-certificates
-              readOnly: true
             - mountPath: /var/lib/nova
               name: state
+            - mountPath: /console-certificates
+              name: vencrypt
+              readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 42424
@@ -1660,7 +1658,9 @@ spec:
             sources:
               - configMap:
                   name: nova-conf-e92c04587a48
-        - name: console-certificates
+        - emptyDir: {}
+          name: state
+        - name: vencrypt
           secret:
             defaultMode: 288
             items:
@@ -1671,8 +1671,6 @@ spec:
               - key: vnc-ca.crt
                 path: vnc-ca.crt
             secretName: nova-node-certificates
-        - emptyDir: {}
-          name: state
 ---
 # kubernetes:apps/v1:StatefulSet nova-chart/StatefulSet/openstack/nova-conductor
 apiVersion: apps/v1
@@ -4795,7 +4793,7 @@ metadata:
   name: nova-api-conf-ce5838ed5f2c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-b6b1e594b29d
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-2902ed5a808b
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -4902,7 +4900,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -4991,7 +4989,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-b6b1e594b29d
+  name: nova-api-programs-2902ed5a808b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a

@@ -41,9 +41,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:11234
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=internal_keystone:application
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=1
             - --master
@@ -58,6 +56,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=internal_keystone:application
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -252,7 +251,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-api-programs-4d8bba6e3067
+                  name: blazar-api-programs-c4c0f39b1397
         - emptyDir: {}
           name: state
 ---
@@ -1118,7 +1117,7 @@ spec:
               - configMap:
                   name: blazar-register-programs-d58143deda1d
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-4d8bba6e3067
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-c4c0f39b1397
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1259,7 +1258,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -1348,7 +1347,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-api-programs-4d8bba6e3067
+  name: blazar-api-programs-c4c0f39b1397
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-conf-2663d78b5cb5

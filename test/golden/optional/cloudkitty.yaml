@@ -41,9 +41,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18889
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=cloudkitty.api.app:build_wsgi_app
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=1
             - --master
@@ -58,6 +56,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=cloudkitty.api.app:build_wsgi_app
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -257,7 +256,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-api-programs-b6b1e594b29d
+                  name: cloudkitty-api-programs-2902ed5a808b
         - emptyDir: {}
           name: state
 ---
@@ -1388,7 +1387,7 @@ metadata:
   name: cloudkitty-api-paste-ini-d61fdc858337
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-api-programs-b6b1e594b29d
+# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-api-programs-2902ed5a808b
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1495,7 +1494,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -1584,7 +1583,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-api-programs-b6b1e594b29d
+  name: cloudkitty-api-programs-2902ed5a808b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-conf-ba470c0d5040

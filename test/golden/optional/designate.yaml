@@ -40,9 +40,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:19001
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=designate.api.wsgi:init_application
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=2
             - --master
@@ -57,6 +55,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=designate.api.wsgi:init_application
           env:
             - name: QUEUE_PASSWORD
               valueFrom:
@@ -293,7 +292,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-api-programs-b6b1e594b29d
+                  name: designate-api-programs-2902ed5a808b
         - emptyDir: {}
           name: state
 ---
@@ -1604,7 +1603,7 @@ spec:
               - configMap:
                   name: designate-register-programs-6f7be6487d58
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-b6b1e594b29d
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-2902ed5a808b
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1711,7 +1710,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -1800,7 +1799,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-api-programs-b6b1e594b29d
+  name: designate-api-programs-2902ed5a808b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-conf-88bcacc2f804

@@ -40,9 +40,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:19090
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=freezer_wsgi:initialize_app
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=1
             - --master
@@ -57,6 +55,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=freezer_wsgi:initialize_app
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -233,7 +232,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-api-programs-d12ce0c6e648
+                  name: freezer-api-programs-74f1b941b280
         - emptyDir: {}
           name: state
 ---
@@ -886,7 +885,7 @@ metadata:
   name: freezer-api-conf-82c5332872f3
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-d12ce0c6e648
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-74f1b941b280
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1010,7 +1009,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -1099,7 +1098,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-api-programs-d12ce0c6e648
+  name: freezer-api-programs-74f1b941b280
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-database-py-24e283c27e46

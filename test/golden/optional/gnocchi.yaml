@@ -40,9 +40,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18041
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=gnocchi.rest.wsgi:application=
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=1
             - --master
@@ -57,6 +55,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=gnocchi.rest.wsgi:application=
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -238,7 +237,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-api-programs-b6b1e594b29d
+                  name: gnocchi-api-programs-2902ed5a808b
 ---
 # kubernetes:apps/v1:Deployment gnocchi-chart/Deployment/openstack/gnocchi-metricd
 apiVersion: apps/v1
@@ -1232,7 +1231,7 @@ spec:
           persistentVolumeClaim:
             claimName: gnocchi-measures
 ---
-# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-api-programs-b6b1e594b29d
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-api-programs-2902ed5a808b
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1339,7 +1338,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -1428,7 +1427,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-api-programs-b6b1e594b29d
+  name: gnocchi-api-programs-2902ed5a808b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-conf-fef831ee1890

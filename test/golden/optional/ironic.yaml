@@ -41,9 +41,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:16385
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=ironic_api:application=
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=1
             - --master
@@ -58,6 +56,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=ironic_api:application=
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -270,7 +269,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-api-programs-0928c0d5054b
+                  name: ironic-api-programs-f2bec7aee995
         - emptyDir: {}
           name: state
 ---
@@ -1321,7 +1320,7 @@ spec:
               - configMap:
                   name: ironic-register-programs-635daf05659a
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-0928c0d5054b
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-f2bec7aee995
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1452,7 +1451,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -1541,7 +1540,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-api-programs-0928c0d5054b
+  name: ironic-api-programs-f2bec7aee995
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-conf-daefa0fc54fc

@@ -42,9 +42,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:19511
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=internal_keystone:application
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=1
             - --master
@@ -59,6 +57,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=internal_keystone:application
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -256,7 +255,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-api-programs-4d8bba6e3067
+                  name: magnum-api-programs-c4c0f39b1397
         - emptyDir: {}
           name: state
 ---
@@ -878,7 +877,7 @@ spec:
               - configMap:
                   name: magnum-register-programs-233cb20f5b88
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-4d8bba6e3067
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-c4c0f39b1397
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1019,7 +1018,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -1108,7 +1107,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-api-programs-4d8bba6e3067
+  name: magnum-api-programs-c4c0f39b1397
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conductor-programs-1bffeedb1e7f

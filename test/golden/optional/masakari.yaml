@@ -179,9 +179,7 @@ spec:
         - command:
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:25868
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=masakari.cmd.api:initialize_application
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=1
             - --master
@@ -196,6 +194,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=masakari.cmd.api:initialize_application
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -464,7 +463,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-api-programs-b6b1e594b29d
+                  name: masakari-api-programs-2902ed5a808b
         - emptyDir: {}
           name: state
 ---
@@ -1453,7 +1452,7 @@ spec:
               - configMap:
                   name: masakari-register-programs-708eccd419e5
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-b6b1e594b29d
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-2902ed5a808b
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1560,7 +1559,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -1649,7 +1648,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-api-programs-b6b1e594b29d
+  name: masakari-api-programs-2902ed5a808b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-6ad11b2bba73

@@ -42,9 +42,7 @@ spec:
             - /programs/ovn-addresses.sh
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:19876
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=octavia.api.app:setup_app
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=2
             - --master
@@ -59,6 +57,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=octavia.api.app:setup_app
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -334,7 +333,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-api-programs-3eb65110c2c4
+                  name: octavia-api-programs-1ed64245e689
         - emptyDir: {}
           name: sockets
         - emptyDir: {}
@@ -938,7 +937,7 @@ spec:
               - configMap:
                   name: octavia-register-programs-0b9f3cbcfaf0
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-3eb65110c2c4
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-1ed64245e689
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1080,7 +1079,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -1169,7 +1168,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-api-programs-3eb65110c2c4
+  name: octavia-api-programs-1ed64245e689
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-conf-3937d00fafa2

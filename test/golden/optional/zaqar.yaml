@@ -44,9 +44,7 @@ spec:
             - /programs/zaqar.sh
             - /var/lib/openstack/bin/uwsgi
             - --http-socket=0.0.0.0:18888
-            - --wsgi-file
-            - /programs/wsgi_loader.py
-            - --set=application=zaqar_api:application=
+            - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
             - --threads=1
             - --master
@@ -61,6 +59,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=application=zaqar_api:application=
           env:
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
@@ -256,7 +255,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: zaqar-api-programs-b1101f282bf1
+                  name: zaqar-api-programs-ac6defcc3f0c
         - emptyDir: {}
           name: state
 ---
@@ -996,7 +995,7 @@ spec:
               - configMap:
                   name: zaqar-register-programs-8b1a3aa2c07a
 ---
-# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-b1101f282bf1
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-ac6defcc3f0c
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1103,7 +1102,7 @@ data:
     uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
     Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
 
-    Usage: uwsgi --wsgi-file wsgi_loader.py --set=application=APPLICATION
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
            --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
     """
@@ -1231,7 +1230,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-api-programs-b1101f282bf1
+  name: zaqar-api-programs-ac6defcc3f0c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-conf-a30e56d579ea

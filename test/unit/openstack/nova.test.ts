@@ -228,11 +228,7 @@ test("libvirt listens to its own node, and to others where servers can move", ()
   const bound = valuesOf({ compute: { ...kvm, fileBackends: ["files"] } });
   assert.equal(bound.workloads.libvirt!.volumes!.certificates, undefined);
   assert.equal(bound.workloads.compute!.sidecars, undefined);
-  assert.deepEqual(bound.workloads.libvirt!.volumes!["console-certificates"]!.keys, [
-    "vnc.key",
-    "vnc.crt",
-    "vnc-ca.crt",
-  ]);
+  assert.deepEqual(bound.workloads.libvirt!.volumes!.vencrypt!.keys, ["vnc.key", "vnc.crt", "vnc-ca.crt"]);
   assert.doesNotMatch(bound.files["nova-compute.conf"]!, /live_migration/);
 });
 
@@ -355,7 +351,7 @@ test("QEMU requires the stack's console certificate only if the proxy presents i
       compute: kvm,
       config: { "nova.conf": { vnc } },
     }).workloads;
-    assert.equal("console-certificates" in libvirt!.volumes!, expected);
+    assert.equal("vencrypt" in libvirt!.volumes!, expected);
     assert.equal(variables(novncproxy!).includes("OS_VNC__VENCRYPT_CLIENT_KEY"), expected);
   }
 });
