@@ -1,13 +1,7 @@
 import { z } from "zod";
+import { schedule } from "../components/backup/schedule";
 import { backupTarget } from "../components/backup/target";
 import { definitions } from "../components/openstack/definitions";
-
-const schedule = z
-  .string()
-  .regex(
-    /^\s*\S+(\s+\S+){4}\s*$/,
-    "a cron schedule with five fields, such as 15 1 * * * for 01:15 UTC every day",
-  );
 
 /** Restore points of all databases. */
 export const backup = z.strictObject({

@@ -122,12 +122,13 @@ function sizesIn(text: string): string[] {
 }
 
 /** What to write instead of a text that is refused, for messages; empty where nobody can tell. */
-export function remedyFor(value: unknown): string {
+export function remedyFor(type: Type | undefined, value: unknown): string {
   if (typeof value !== "string") return "";
   const text = value.trim();
   // Powers of 1000 to some, and of 1024 to others.
   const [, amount, letter] = /^(\d+)\s*([MGT])B?$/i.exec(text) ?? [];
-  if (amount && letter) return `; write ${amount}${letter.toUpperCase()}i`;
+  const size = amount && letter && `${amount}${letter.toUpperCase()}i`;
+  if (size && (!type || takes(type, size))) return `; write ${size}`;
   return numberRemedy(text);
 }
 

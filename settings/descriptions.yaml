@@ -344,7 +344,7 @@ containers.requests.cpu:
   default: "`200m`"
   example: 500m
 containers.requests.memory:
-  description: Memory request of each container.
+  description: Memory request of each container. A default limit below it is raised.
   footprint: requests.memory
   default: "`256Mi`"
   example: 512Mi
@@ -479,7 +479,7 @@ SERVICE.resources.requests.memory:
   default: "`containers.requests.memory`"
   example: 512Mi
 SERVICE.resources.limits.cpu:
-  description: Their CPU limit.
+  description: Their CPU limit. A default request above it is lowered.
   example: "2"
 SERVICE.resources.limits.memory:
   description: Their memory limit.

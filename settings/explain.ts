@@ -24,7 +24,7 @@ function explain(issue: z.core.$ZodIssue, input: unknown): string[] {
 
   const { type, value } = descend(schema, input, issue.path);
   const variant = type && intendedVariant(type, value);
-  const shown = value === undefined ? "is missing" : `is ${JSON.stringify(value)}`;
+  const shown = value === undefined ? "is missing" : `is ${withoutCredentials(JSON.stringify(value))}`;
   switch (issue.code) {
     case "unrecognized_keys": {
       const known = variant ? [...fieldsOf(variant).keys()] : [];
@@ -36,7 +36,7 @@ function explain(issue: z.core.$ZodIssue, input: unknown): string[] {
       return [`${key}: ${shown}, must be ${oneOf(issue.values, value)}`];
     case "invalid_type": {
       const scalar = typeof value === "number" || typeof value === "boolean";
-      const remedy = issue.expected === "string" && scalar ? `; write "${value}"` : remedyFor(value);
+      const remedy = issue.expected === "string" && scalar ? `; write "${value}"` : remedyFor(type, value);
       return [`${key}: ${shown}, must be of type ${issue.expected}${remedy}`];
     }
     case "invalid_union": {
@@ -52,9 +52,11 @@ function explain(issue: z.core.$ZodIssue, input: unknown): string[] {
     case "invalid_key":
       return issue.issues.map(({ message }) => `${key}: its name must be ${message}`);
     default:
-      return [`${key}: ${shown}, must be ${issue.message}${remedyFor(value)}`];
+      return [`${key}: ${shown}, must be ${issue.message}${remedyFor(type, value)}`];
   }
 }
+
+const withoutCredentials = (text: string): string => text.replaceAll(/(?<=:\/\/)[^\s"]*@/g, "***@");
 
 function oneOf(allowed: unknown[], value: unknown): string {
   const names = allowed.map(String);

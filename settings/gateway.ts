@@ -1,18 +1,11 @@
 import { z } from "zod";
-import { labels } from "../components/chart/label-settings";
+import { annotations, labels, namespaceName, objectName } from "../components/chart/name-settings";
 import { patches } from "../components/chart/patch-settings";
 
 /*
  * What genestack:gateway says of the way into the cloud, components/infrastructure/gateway.ts has the meanings; and
  * genestack:internalTls of the ways inside.
  */
-
-const name = z
-  .string()
-  .regex(
-    /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/,
-    "a Kubernetes name: lowercase letters, digits, dots and dashes",
-  );
 
 const acme = z.strictObject({
   server: z
@@ -24,10 +17,10 @@ const acme = z.strictObject({
 });
 
 const certificate = z.union([
-  z.strictObject({ secret: name }),
-  z.strictObject({ issuer: name, kind: z.enum(["ClusterIssuer", "Issuer"]).default("ClusterIssuer") }),
+  z.strictObject({ secret: objectName }),
+  z.strictObject({ issuer: objectName, kind: z.enum(["ClusterIssuer", "Issuer"]).default("ClusterIssuer") }),
   z.strictObject({ acme }),
-  z.strictObject({ authority: z.strictObject({ secret: name.optional() }) }),
+  z.strictObject({ authority: z.strictObject({ secret: objectName.optional() }) }),
 ]);
 
 /** Envoy Gateway applies it at run time, where a mistake would only show in the controller's log. */
@@ -35,7 +28,7 @@ const envoyPatch = z
   .strictObject({
     metadata: z
       .strictObject({
-        annotations: z.record(z.string(), z.string()).optional(),
+        annotations: annotations.optional(),
         labels: labels.optional(),
       })
       .optional(),
@@ -65,7 +58,7 @@ const envoyGateway = {
 };
 
 const ownGateway = z
-  .strictObject({ class: name.optional(), certificate, patches, ...envoyGateway })
+  .strictObject({ class: objectName.optional(), certificate, patches, ...envoyGateway })
   .superRefine((given, context) => {
     if (given.class === undefined) return;
     for (const key of Object.keys(envoyGateway).filter((key) => key in given))
@@ -86,7 +79,10 @@ const isEmpty = (value: unknown) =>
 export const gateway = z.preprocess(
   (value) => (isEmpty(value) ? undefined : value),
   z
-    .union([ownGateway, z.strictObject({ name, namespace: name, listener: z.string().min(1).optional() })])
+    .union([
+      ownGateway,
+      z.strictObject({ name: objectName, namespace: namespaceName, listener: objectName.optional() }),
+    ])
     .optional(),
 );
 type GatewaySettings = z.output<typeof gateway>;
@@ -94,7 +90,7 @@ export type CertificateSettings = z.output<typeof certificate>;
 
 /** Whether services speak TLS with each other: with certificates of this stack's, or of a ClusterIssuer that is there. */
 export const internalTls = z
-  .union([z.stringbool({ truthy: ["true"], falsy: ["false"] }), z.strictObject({ issuer: name })])
+  .union([z.stringbool({ truthy: ["true"], falsy: ["false"] }), z.strictObject({ issuer: objectName })])
   .default(false);
 
 /** The GatewayClass of the controller that the stack installs. */

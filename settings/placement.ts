@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { labelKey, labels, labelValue } from "../components/chart/label-settings";
+import { labelKey, labels, labelValue } from "../components/chart/name-settings";
 import type { Settings } from "./schema";
 
 /** The API server's own rules, so that a mistake stops the preview: validateTolerations in pkg/apis/core/validation. */

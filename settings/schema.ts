@@ -1,5 +1,6 @@
 import { isIPv4 } from "node:net";
 import { z } from "zod";
+import { namespaceName, objectName } from "../components/chart/name-settings";
 import { patches } from "../components/chart/patch-settings";
 import { mebibytes } from "../components/infrastructure/resources";
 import { definitions } from "../components/openstack/definitions";
@@ -7,6 +8,7 @@ import { resourceSettings } from "../components/resources/settings";
 import { cephSettings } from "../components/service/ceph-settings";
 import { hostName, storage } from "../components/service/settings";
 import { processors, size } from "../lib/quantities";
+import { isImageReference } from "../releases/reference";
 import { backup, restore } from "./backup";
 import { gateway, internalTls } from "./gateway";
 import { nodeRoles } from "./placement";
@@ -37,7 +39,6 @@ const inMebibytes = z.preprocess(
   z.int().min(16),
 );
 
-const namespaceName = z.string().regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, "the name of a namespace");
 const operator = z.strictObject({
   replicas: z.int().min(1).optional(),
   extraNamespaces: z.array(namespaceName).optional(),
@@ -86,11 +87,20 @@ export const schema = z.strictObject({
   audit: flag.default(false),
   logFormat: z.enum(["text", "json"]).default("text"),
   /** Registry that holds all images, instead of the public ones. */
-  imageRegistry: z.string().default(""),
+  imageRegistry: z
+    .string()
+    .refine(
+      (text) => text === "" || isImageReference(`${text}/image`),
+      "HOST[:PORT][/PATH] without a scheme or a trailing slash, such as registry.example.org/cloud",
+    )
+    .default(""),
   /** Who pulls images from it, where it asks. Encrypted in the stack file. */
   imageRegistryLogin: imageRegistryLogin.default({}),
   /** StorageClass of every volume; the cluster's default where empty. */
-  storageClass: z.string().default(""),
+  storageClass: z
+    .string()
+    .refine((text) => text === "" || objectName.safeParse(text).success, "the name of a StorageClass")
+    .default(""),
   /** Whether databases, images, keys and vhosts stay when the stack is destroyed. */
   retainData: flag.default(true),
   services: z.array(z.enum(serviceNames)).default(defaultServices),
@@ -123,10 +133,7 @@ export const schema = z.strictObject({
         .string()
         .regex(/^https?:\/\/[^\s#{}]+$/, "an http or https URL without a fragment")
         .optional(),
-      grafanaNamespace: z
-        .string()
-        .regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, "the name of a namespace")
-        .optional(),
+      grafanaNamespace: namespaceName.optional(),
       exporters: z.strictObject({ patches }).default({}),
       patches,
     })

@@ -1,3 +1,4 @@
+import { withMemoryLimit } from "../infrastructure/resources";
 import { keysPod } from "../service/keys";
 import { isRecent, PROGRAMS, programs, programText, pythonCommand } from "../service/program";
 import {
@@ -63,10 +64,7 @@ export function backupValues(args: BackupsArgs, database: DatabaseAccess): Servi
       [configurationFile]: configuration(args),
       ...Object.fromEntries(programs.map((file) => [file, programText(file)])),
     },
-    defaultResources: {
-      requests: args.requests ?? defaultRequests,
-      limits: { memory: "1Gi" },
-    },
+    defaultResources: withMemoryLimit(args.requests ?? defaultRequests, "1Gi"),
     ...{ workloads, jobs, cronJobs },
     claims: Object.fromEntries(
       Object.entries(claims).map(([name, claim]) => [name, { ...claim, storageClass, retain }]),
@@ -141,7 +139,7 @@ function logPod(args: BackupsArgs, database: DatabaseAccess): WorkloadValues {
         command: pythonCommand("restore_points.py", "follow", work.path),
         env: env.filter((variable) => !isPassword(variable)),
         volumes,
-        resources: { requests: args.requests ?? defaultRequests, limits: { memory: "512Mi" } },
+        resources: withMemoryLimit(args.requests ?? defaultRequests, "512Mi"),
       },
     },
     replicas: 1,

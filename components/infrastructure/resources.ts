@@ -46,6 +46,20 @@ export function bytesOf(quantity: unknown): number {
   return Number(number) * (units[unit] ?? NaN);
 }
 
+/** Cores of a Kubernetes CPU quantity. NaN if there is none. */
+export const coresOf = (quantity = ""): number => parseFloat(quantity) / (quantity.endsWith("m") ? 1000 : 1);
+
+/** Raises a default memory limit to the request, because Kubernetes rejects a lower one. */
+export function withMemoryLimit(
+  requests: { cpu: string; memory: string },
+  limit: string,
+): Required<Resources> {
+  return {
+    requests,
+    limits: { memory: bytesOf(requests.memory) > bytesOf(limit) ? requests.memory : limit },
+  };
+}
+
 /** The memory that a container may use, in MiB. */
 export function memoryOf(resources: Resources): number {
   return mebibytes(resources.limits?.memory ?? resources.requests?.memory ?? "1Gi");

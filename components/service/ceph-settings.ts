@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { isIP } from "node:net";
 import { z } from "zod";
+import { objectName } from "../chart/name-settings";
 import { patches } from "../chart/patch-settings";
 import { hostName } from "./settings";
 import { type CephPool, cephPool } from "./storage";
@@ -25,10 +26,7 @@ const pool = (name: string, user: string) =>
     user: cephPool.shape.user
       .refine((user) => !user.startsWith("client."), "a Ceph user without the prefix client.")
       .default(user),
-    secret: z
-      .string()
-      .regex(/^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/, "the name of a Secret")
-      .default(`ceph-${user}`),
+    secret: objectName.default(`ceph-${user}`),
   });
 
 /** The defaults are the names in https://docs.ceph.com/en/reef/rbd/rbd-openstack/ */

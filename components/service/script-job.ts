@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { HelmChart, type KubeObject, type Patch } from "../chart";
 import type { InternalAuthority } from "../infrastructure";
 import { ownChart } from "../infrastructure/charts";
+import { withMemoryLimit } from "../infrastructure/resources";
 import { serviceTrustVolume, trustVariable } from "./internal-tls";
 import { PROGRAMS, programText, pythonCommand, withImports } from "./program";
 import { withProgramFolders } from "./program-folders";
@@ -80,7 +81,7 @@ function jobValues(
       ...Object.fromEntries(scripts.map((file) => [file, programText(file)])),
       [input.file]: JSON.stringify(input.content, null, 1),
     },
-    defaultResources: { requests, limits: { memory: "1Gi" } },
+    defaultResources: withMemoryLimit(requests, "1Gi"),
     workloads: {},
     jobs: { [component]: pod },
     egress,

@@ -1,6 +1,6 @@
 import { optionTypes } from "../../releases/catalogue/check";
 import { policyFile } from "../../releases/catalogue/policies";
-import { mebibytes } from "../infrastructure/resources";
+import { coresOf, mebibytes, withMemoryLimit } from "../infrastructure/resources";
 import { awaitConnections } from "./await-connections";
 import {
   type Configuration,
@@ -29,10 +29,8 @@ const defaultResources = {
 };
 
 /** Of Jobs: they come and go, and are few. */
-const jobResources = ({ requests }: Surroundings): ResourceValues => ({
-  requests: requests ?? { cpu: "100m", memory: "128Mi" },
-  limits: defaultResources.limits,
-});
+const jobResources = ({ requests }: Surroundings): ResourceValues =>
+  withMemoryLimit(requests ?? { cpu: "100m", memory: "128Mi" }, defaultResources.limits.memory);
 
 /** The values of charts/openstack-service for a service. */
 export function serviceValues(description: ServiceDescription, around: Surroundings): ServiceValues {
@@ -175,7 +173,7 @@ function jobValues(
 
 /**
  * A user who sets the memory keeps the default request of CPU, which the autoscaler measures against. Where a request
- * and a limit of memory would contradict each other, the one that is a default gives way.
+ * and a limit would contradict each other, the one that is a default gives way.
  */
 function withDefaults(own: ResourceValues, around: Surroundings): ResourceValues {
   const requests = { ...defaultResources.requests, ...around.requests, ...own.requests };
@@ -184,6 +182,8 @@ function withDefaults(own: ResourceValues, around: Surroundings): ResourceValues
     if (own.limits?.memory === undefined) limits.memory = requests.memory;
     else if (own.requests?.memory === undefined) requests.memory = limits.memory;
   }
+  const cpuLimit = own.limits?.cpu;
+  if (cpuLimit && !own.requests?.cpu && coresOf(requests.cpu) > coresOf(cpuLimit)) requests.cpu = cpuLimit;
   return { requests, limits };
 }
 

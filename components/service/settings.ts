@@ -3,7 +3,10 @@ import { z } from "zod";
 import { isCidr } from "../../lib/cidr";
 import { processors, size } from "../../lib/quantities";
 import { isPolicyFile } from "../../releases/catalogue/policies";
+import { isImageReference } from "../../releases/reference";
+import { objectName } from "../chart/name-settings";
 import { patches } from "../chart/patch-settings";
+import { bytesOf, coresOf } from "../infrastructure/resources";
 import type { OptionValue } from "./configuration";
 
 /** RFC 1123 labels joined by dots, or an IPv4 address. */
@@ -17,6 +20,10 @@ export const hostName = z
     "a lowercase hostname such as cloud.example.org, or an IPv4 address",
   );
 
+export const imageReference = z
+  .string()
+  .refine(isImageReference, "an image reference such as registry.example.org/cloud/nova:2025.1");
+
 /** Lists and dicts can nest: [pci] alias is a list of dicts. */
 const optionValue: z.ZodType<OptionValue> = z.lazy(() =>
   z.union([z.string(), z.number(), z.boolean(), z.array(optionValue), z.record(z.string(), optionValue)]),
@@ -29,9 +36,23 @@ const fileName = z
   );
 export const configuration = z.record(fileName, z.record(z.string(), z.record(z.string(), optionValue)));
 const quantities = z.strictObject({ cpu: processors.optional(), memory: size.optional() });
+const resources = z
+  .strictObject({ requests: quantities.optional(), limits: quantities.optional() })
+  .superRefine(({ requests = {}, limits = {} }, context) => {
+    for (const [name, amountOf] of [
+      ["cpu", coresOf],
+      ["memory", bytesOf],
+    ] as const)
+      if (amountOf(requests[name]) > amountOf(limits[name]))
+        context.addIssue({
+          code: "custom",
+          path: ["requests", name],
+          message: `at most the limit, ${limits[name]}`,
+        });
+  });
 export const storage = z.strictObject({ size: size.optional() });
 /** A volume that all pods of a service mount. */
-export const sharedStorage = storage.extend({ storageClass: z.string().min(1).optional() });
+export const sharedStorage = storage.extend({ storageClass: objectName.optional() });
 
 /** The settings that every service has. settings/descriptions.yaml describes them. */
 export const serviceSettings = z.strictObject({
@@ -39,7 +60,7 @@ export const serviceSettings = z.strictObject({
     .string()
     .regex(/^20[0-9]{2}\.[12]$/, "an OpenStack release such as 2024.1")
     .optional(),
-  image: z.string().min(1).optional(),
+  image: imageReference.optional(),
   replicas: z
     .strictObject({ min: z.int().min(1), max: z.int().min(1) })
     .refine(({ min, max }) => min <= max, "a range whose min does not exceed max")
@@ -48,7 +69,7 @@ export const serviceSettings = z.strictObject({
   config: configuration.optional(),
   unchecked: configuration.optional(),
   policies: z.record(z.string(), z.string()).optional(),
-  resources: z.strictObject({ requests: quantities.optional(), limits: quantities.optional() }).optional(),
+  resources: resources.optional(),
   patches,
 });
 export type ServiceSettings = z.output<typeof serviceSettings>;

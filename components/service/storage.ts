@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { objectName } from "../chart/name-settings";
 import type { Claim, Egress, Pod, ServiceDescription, Workload } from "./description";
 
 /* Storage that several services use, as settings name it, and what their pods need for it. Credentials are Secrets that
@@ -26,9 +27,9 @@ export const cephPool = z.strictObject({
   /** Of Ceph, without `client.`. */
   user: z.string().regex(/^[A-Za-z0-9_.-]+$/, "a Ceph user such as cinder, without the prefix client."),
   /** Secret with the user's keyring under the key `keyring`. */
-  secret: z.string().min(1),
+  secret: objectName,
   /** Addresses of the monitors, such as 10.0.0.1 or v2:10.0.0.1:3300. */
-  monitors: z.array(z.string().min(1)).min(1),
+  monitors: z.array(z.string().refine((text) => /^.+$/.test(text), "one line, such as 10.0.0.1")).min(1),
 });
 export type CephPool = z.output<typeof cephPool>;
 
@@ -54,10 +55,16 @@ export function ceph(service: string, name: string, { user, secret, monitors }: 
 
 export const s3Bucket = z.strictObject({
   /** Such as https://s3.example.org. */
-  endpoint: z.url(),
-  bucket: z.string().min(1),
+  endpoint: z
+    .url({ protocol: /^https?$/, error: "an http or https URL such as https://s3.example.org", abort: true })
+    // It is written to a ConfigMap.
+    .refine((url) => !/^\w+:\/\/[^/]*@/.test(url), "a URL without credentials; store them in the Secret"),
+  /** As botocore accepts it: a name, or the ARN of an access point. */
+  bucket: z
+    .string()
+    .refine((name) => /^([\w.-]{1,255}|arn:\S+)$/.test(name), "a bucket's name, without s3:// or a path"),
   /** Secret with the keys `accessKey` and `secretKey`. */
-  secret: z.string().min(1),
+  secret: objectName,
 });
 export type S3Bucket = z.output<typeof s3Bucket>;
 

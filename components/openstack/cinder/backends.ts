@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { z } from "zod";
 import { anySize } from "../../../lib/quantities";
-import { labels } from "../../chart/label-settings";
+import { labels, objectName } from "../../chart/name-settings";
 import { environmentName, type Configuration, type Groups } from "../../service/configuration";
 import { PROGRAMS } from "../../service/program";
 import { type Access, ceph, cephPool } from "../../service/storage";
@@ -38,7 +38,7 @@ export const volumeBackend = z.discriminatedUnion("type", [
     .strictObject({
       type: z.literal("driver"),
       options: driverOptions,
-      secret: z.string().min(1).optional(),
+      secret: objectName.optional(),
       secretOptions: z.array(z.string().min(1)).min(1).optional(),
       nodes: labels.optional(),
     })

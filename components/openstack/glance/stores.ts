@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { isCidr } from "../../../lib/cidr";
+import { objectName } from "../../chart/name-settings";
 import { type CephSettings, cephStorageName, poolFor } from "../../service/ceph-settings";
 import { environmentName, type Groups } from "../../service/configuration";
 import { type Access, ceph, cephPool, s3, s3Bucket } from "../../service/storage";
@@ -22,7 +23,7 @@ export const imageStore = z.discriminatedUnion("type", [
   z.strictObject({
     type: z.literal("swift"),
     container: z.string().min(1),
-    secret: z.string().min(1),
+    secret: objectName,
     cidrs,
   }),
 ]);

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { UserError } from "../../../lib/error";
+import { objectName } from "../../chart/name-settings";
 import type { Configuration } from "../../service/configuration";
 import type { ServiceDescription, Workload } from "../../service/description";
 import { environment, noClients, PROGRAMS, programText, pythonCommand } from "../../service/program";
@@ -88,7 +89,7 @@ const identityProvider = z.strictObject({
    * Secret with the client's secret under the key `clientSecret`, and under `ca.crt` the certificate of the authority that
    * vouches for the provider. The operator makes it in the namespace of the services.
    */
-  secret: z.string().min(1),
+  secret: objectName,
   /** Where its people are in Keystone. Default: a domain named as the provider. */
   domain: domainName.optional(),
   /** What is asked for beside `openid`. Default: email and profile. */

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { Config } from "../../../releases/catalogue/types";
+import { objectName } from "../../chart/name-settings";
 import type { Groups } from "../../service/configuration";
 import type { Pod } from "../../service/description";
 import { pythonCommand } from "../../service/program";
@@ -30,7 +31,7 @@ const ldapDomain = z.strictObject({
    * Secret with the password of [ldap] user under the key `password`, and under `ca.crt` the certificate of the authority
    * that vouches for the servers. The operator makes it in the namespace of the services.
    */
-  secret: z.string().min(1).optional(),
+  secret: objectName.optional(),
 });
 
 /** A domain for people, which is none of those of the cloud's own users. */

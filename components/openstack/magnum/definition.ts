@@ -1,4 +1,5 @@
-import { z } from "zod";
+import type { z } from "zod";
+import { objectName } from "../../chart/name-settings";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
 import { need } from "../../service/needs";
@@ -16,7 +17,7 @@ export const endpoints = {
   },
 };
 
-const settings = serviceSettings.extend({ managementCluster: z.string().min(1).optional() }).default({});
+const settings = serviceSettings.extend({ managementCluster: objectName.optional() }).default({});
 
 export type MagnumSpec = OctaviaSpec & CloudSpec<{ magnum: z.output<typeof settings> }>;
 

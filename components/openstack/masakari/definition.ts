@@ -1,9 +1,9 @@
-import { z } from "zod";
+import type { z } from "zod";
 import { monitorsImage, pinned } from "../../../releases/images";
 import { releaseOf } from "../../../releases/selection";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
-import { purgingSettings } from "../../service/settings";
+import { imageReference, purgingSettings } from "../../service/settings";
 import { type NovaSpec, runsLibvirt } from "../nova/settings";
 import { upstream } from "./upstream";
 
@@ -17,7 +17,7 @@ export const endpoints = {
   },
 };
 
-const settings = purgingSettings.extend({ monitorsImage: z.string().min(1).optional() }).default({});
+const settings = purgingSettings.extend({ monitorsImage: imageReference.optional() }).default({});
 
 export type MasakariSpec = NovaSpec & CloudSpec<{ masakari: z.output<typeof settings> }>;
 

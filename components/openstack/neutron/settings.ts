@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { labels } from "../../chart/label-settings";
+import { labels } from "../../chart/name-settings";
 import { patches } from "../../chart/patch-settings";
 import type { CloudSpec } from "../../service/cloud-spec";
 import { nodeNetwork, serviceSettings, storage } from "../../service/settings";

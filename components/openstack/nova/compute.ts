@@ -1,10 +1,11 @@
 import { z } from "zod";
 import { type Config, config } from "../../../releases/catalogue/types";
-import { labels } from "../../chart/label-settings";
+import { labels } from "../../chart/name-settings";
 import type { Groups } from "../../service/configuration";
 import { consumer, type Workload } from "../../service/description";
 import { helperPath, helperVolume } from "../../service/helpers";
 import { environment, PROGRAMS, python } from "../../service/program";
+import { imageReference } from "../../service/settings";
 import type { CephPool } from "../../service/storage";
 import type { EnvValues } from "../../service/values";
 import { diskOptions, withCeph } from "./ceph";
@@ -32,7 +33,7 @@ const libvirtDriver = z.strictObject({
   driver: z.literal("libvirt"),
   virtType: z.enum(["kvm", "qemu", "auto"]).optional(),
   nodes,
-  image: z.string().min(1).optional(),
+  image: imageReference.optional(),
 });
 
 /** What runs servers on the nodes. */

@@ -3,7 +3,7 @@ import { UserError } from "../../../lib/error";
 import { checkConfiguration, errorsOf, findingText } from "../../../releases/catalogue/check";
 import { images, pinned } from "../../../releases/images";
 import { releaseOf } from "../../../releases/selection";
-import { labels } from "../../chart/label-settings";
+import { labels } from "../../chart/name-settings";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { Draft } from "../../service/definition";
 import { configuration, nodeNetwork, purgingSettings } from "../../service/settings";

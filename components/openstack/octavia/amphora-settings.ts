@@ -1,10 +1,11 @@
 import { z } from "zod";
 import { subnet } from "../../../lib/subnet";
+import { imageReference } from "../../service/settings";
 
 /** Load balancers that are servers with HAProxy: they know HTTP and TLS, which OVN's do not. */
 export const amphoraSettings = z.strictObject({
   /** Container image with the servers' disk at /disk.qcow2, and `cp`. Default: that of `imageRegistry`. */
-  image: z.string().min(1).optional(),
+  image: imageReference.optional(),
   /** Of the management network. The cluster's own pods, Services and nodes must have other addresses. */
   subnet: subnet(24).default("172.29.240.0/20"),
   /** Of each server: processors, MiB of memory, GiB of disk. */

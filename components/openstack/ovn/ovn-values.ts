@@ -1,3 +1,4 @@
+import { withMemoryLimit } from "../../infrastructure/resources";
 import { awaitConnections, ovnTarget } from "../../service/await-connections";
 import { nodeCaJob } from "../../service/node-ca";
 import { programs, programText, pythonCommand } from "../../service/program";
@@ -47,10 +48,7 @@ export function ovnValues(args: Args): ServiceValues {
     image: images.ovn,
     priorityClassName,
     files: Object.fromEntries(programs.map((file) => [file, programText(file)])),
-    defaultResources: {
-      requests: requests ?? { cpu: "100m", memory: "128Mi" },
-      limits: { memory: "2Gi" },
-    },
+    defaultResources: withMemoryLimit(requests ?? { cpu: "100m", memory: "128Mi" }, "2Gi"),
     workloads,
     jobs,
     egress: [...ports, ...(nodeCertificates ? [rbacPort] : [])].map((port) => ({ port, namespace })),

@@ -222,6 +222,11 @@ test("a default of memory gives way to a setting that it would contradict", () =
   assert.equal(resources({ limits: { memory: "128Mi" } })!.requests!.memory, "128Mi");
 });
 
+test("a CPU limit below the default request lowers the request", () => {
+  assert.equal(resources({ limits: { cpu: "0.1" } })!.requests!.cpu, "0.1");
+  assert.equal(resources({ limits: { cpu: "300m" } })!.requests!.cpu, "200m");
+});
+
 test("pods may connect to the servers that they use, in the namespace, and to the service's own ports", () => {
   assert.deepEqual(valuesOf({ egress: [443] }).egress, [
     ...[3306, 5672, 5671, 11211, 5000, 8774].map((port) => ({ port, namespace: "openstack" })),

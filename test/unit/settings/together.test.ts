@@ -5,7 +5,10 @@ import { readSettings } from "../../../settings/read";
 import { checkTogether } from "../../../settings/together";
 
 const check = (over: Record<string, unknown>, footprint: "aio" | "base" = "aio") => {
-  const texts = Object.entries(over).map(([key, value]) => [`genestack:${key}`, JSON.stringify(value)]);
+  const texts = Object.entries(over).map(([key, value]) => [
+    `genestack:${key}`,
+    typeof value === "string" ? value : JSON.stringify(value),
+  ]);
   const settings = readSettings({
     "genestack:footprint": footprint,
     "genestack:domain": "example.org",
