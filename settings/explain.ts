@@ -83,7 +83,6 @@ function formsOf(variant: Type): string[] {
 
 const formatNames: Record<string, string> = {
   email: "an email address",
-  url: "a URL such as https://example.org",
   uuid: "a UUID",
 };
 

@@ -5,10 +5,11 @@ import type { Finding } from "./finding";
 const keys = ["accessKey", "secretKey", "encryptionKey"];
 
 /** Without its Secret, what saves the databases would wait for ever, and the update with it. */
-export function checkBackups({ backupKeys }: Pick<Cluster, "backupKeys">, { backup }: Settings): Finding[] {
-  const missing = keys.filter((key) => !backupKeys.includes(key));
-  if (backup.target?.type !== "s3" || missing.length === 0) return [];
+export function checkBackups({ secrets }: Pick<Cluster, "secrets">, { backup }: Settings): Finding[] {
+  if (backup.target?.type !== "s3") return [];
   const { secret } = backup.target;
+  const missing = keys.filter((key) => !secrets.get(secret)?.includes(key));
+  if (missing.length === 0) return [];
   const lines = keys.map((key) => `${key}=...`).join(", ");
   return [
     {

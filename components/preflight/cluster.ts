@@ -8,6 +8,7 @@ import type { Finding } from "./finding";
 import { instanceDiskFindings } from "./instance-disks";
 import { type NetworkPlugin, networkPluginOf } from "./network-plugin";
 import { readReadyOvnReplicas } from "./ovn";
+import { readSecretKeys, type SecretKeys } from "./secrets";
 import { isMigration, type Migration, migrationsOf } from "./tables";
 
 /** What there is on a cluster before anything is applied to it. */
@@ -38,8 +39,7 @@ export interface Cluster {
   certificates: Record<string, string>;
   /** Names of the certificates that cert-manager was asked for and has not got, with what it says about them. */
   pendingCertificates: Record<string, string>;
-  /** Keys of the Secret that belongs to the bucket with restore points; none where there is no such bucket, or Secret. */
-  backupKeys: string[];
+  secrets: SecretKeys;
   migrations: Migration[];
   /** All Jobs of the cloud. */
   jobs?: KubeObject[];
@@ -56,7 +56,7 @@ export interface Cluster {
  * for them.
  */
 export async function readCluster(settings: Settings, kubectl: Kubectl = kubectlWith()): Promise<Cluster> {
-  const { gateway, backup, monitoring, nodes: roles } = settings;
+  const { gateway, monitoring, nodes: roles } = settings;
   const [version, apis] = await Promise.all([
     json(kubectl, "get", "--raw=/version") as Promise<{ major: string; minor: string }>,
     json(kubectl, "get", "--raw=/apis").then(groupsIn),
@@ -75,7 +75,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     certManagers,
     certificates,
     pending,
-    backupKeys,
+    secrets,
     jobs,
     readyOvnReplicas,
     prometheusOperator,
@@ -102,7 +102,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
       : [],
     gateway ? readCertificates(kubectl) : {},
     apis.includes("cert-manager.io") ? readPending(kubectl) : {},
-    backup.target?.type === "s3" ? keysIn(kubectl, backup.target.secret) : [],
+    readSecretKeys(settings, kubectl),
     items(kubectl, "jobs", "--namespace=openstack", "--selector=app.kubernetes.io/part-of=genestack"),
     readReadyOvnReplicas(kubectl),
     monitoring.enabled && apis.includes("monitoring.coreos.com")
@@ -124,7 +124,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     certManagers: certManagers.map(({ metadata }) => metadata.namespace ?? ""),
     certificates,
     pendingCertificates: pending,
-    backupKeys,
+    secrets,
     migrations: migrationsOf(jobs.filter(isMigration)),
     jobs,
     ceph: [
@@ -180,17 +180,6 @@ async function readCertificates(kubectl: Kubectl): Promise<Record<string, string
   });
   return Object.fromEntries(found) as Record<string, string>;
 }
-
-/** The names alone. */
-const keysIn = async (kubectl: Kubectl, secret: string): Promise<string[]> =>
-  (
-    await kubectl(
-      ...["get", "secret", secret, "--namespace=openstack", "--ignore-not-found"],
-      "--output=go-template={{range $key, $_ := .data}}{{$key}} {{end}}",
-    )
-  )
-    .trim()
-    .split(" ");
 
 async function readPending(kubectl: Kubectl): Promise<Record<string, string>> {
   const [certificates, challenges] = await Promise.all([

@@ -2,8 +2,8 @@
 export interface Finding {
   what: string;
   remedy: string;
-  /** What would fail for it. Of a cloud that runs, a first update has long ended well. */
-  blocks: "a first update" | "every update" | "nothing";
+  /** Which updates it stops. A later update is one of a cloud that already has volumes. */
+  blocks: "a first update" | "a later update" | "every update" | "nothing";
 }
 
 /** One line for each, with its remedy. */

@@ -45,7 +45,7 @@ export async function preflight(
   }
   const findings = await (cluster ? findingsOn(cluster, chosen) : imageFindings(chosen.settings));
   const blocks = ({ blocks }: Finding) =>
-    blocks === "every update" || (isFirst && isPrepared && blocks === "a first update");
+    blocks === "every update" || (isPrepared && blocks === (isFirst ? "a first update" : "a later update"));
   const blocking = findings.filter(blocks);
   if (blocking.length > 0)
     throw new UserError(`the ${cluster ? "cluster does" : "images do"} not meet the cloud's requirements`, {

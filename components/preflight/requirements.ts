@@ -10,6 +10,7 @@ import { checkMonitoring } from "./monitoring";
 import { checkNetworkPlugin } from "./network-plugin";
 import { checkNodes } from "./nodes";
 import { checkOvnScaleDown } from "./ovn";
+import { checkSecrets } from "./secrets";
 import { checkStorage } from "./storage";
 import { checkTables, checkUpgradePaths } from "./tables";
 
@@ -23,6 +24,7 @@ export async function findingsOn(cluster: Cluster, chosen: Spec): Promise<Findin
     ...(cluster.mayManage ? [] : [unprivileged]),
     ...checkStorage(cluster, chosen),
     ...checkBackups(cluster, settings),
+    ...checkSecrets(cluster.secrets, chosen),
     ...(cluster.ceph ?? []),
     ...checkTables(cluster.migrations, settings),
     ...checkUpgradePaths(cluster.migrations, settings),

@@ -1,20 +1,21 @@
 import type { Spec } from "../../settings/footprints";
+import { installedServices } from "../../settings/services";
 import type { KubeObject } from "../chart";
 import type { FixedVolumes } from "../infrastructure/changes";
-import { storesOf } from "../openstack/glance/stores";
+import type { ServiceDefinition } from "../service/definition";
 import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
 
 type Chosen = Spec;
 
-/** What volumes need: a StorageClass, one that can be shared for images on several nodes, and room to grow. */
+/** What volumes need: a StorageClass, one that can be shared by pods on several nodes, and room to grow. */
 export function checkStorage(cluster: Pick<Cluster, "storageClasses" | "claims">, chosen: Chosen): Finding[] {
   const { storageClass: name } = chosen.settings;
   const storageClass = classOf(name, cluster.storageClasses);
-  if (!storageClass) return cluster.claims.length > 0 ? [] : [noClass(name, cluster.storageClasses)];
+  if (!storageClass && cluster.claims.length === 0) return [noClass(name, cluster.storageClasses)];
   return [
-    ...(storageClass.allowVolumeExpansion === true ? [] : [fixed(storageClass)]),
-    ...images(cluster, chosen),
+    ...(storageClass && storageClass.allowVolumeExpansion !== true ? [fixed(storageClass)] : []),
+    ...installedServices(chosen.settings).flatMap((service) => checkSharedVolumes(service, cluster, chosen)),
   ];
 }
 
@@ -60,17 +61,32 @@ export function fixedVolumes({
   );
 }
 
-/** The volume of images, where they lie in files. */
-function images({ storageClasses, claims }: Pick<Cluster, "storageClasses" | "claims">, chosen: Chosen) {
-  const { services, glance, storageClass } = chosen.settings;
-  const keepsFiles = Object.values(storesOf(chosen.settings)).some(({ type }) => type === "file");
-  const isThere = claims.some(({ metadata }) => metadata.name === "glance-images");
-  if (!services.includes("glance") || !keepsFiles || isThere) return [];
-  const name = glance.storage?.storageClass ?? storageClass;
-  const chosenClass = classOf(name, storageClasses);
-  if (!chosenClass) return [noClass(name, storageClasses, "glance.storage.storageClass")];
-  const isShared = chosen.footprint.image.accessMode === "ReadWriteMany";
-  return isShared && forOneNode.test(String(chosenClass.provisioner)) ? [unshared(chosenClass)] : [];
+/** Also for a service that joins a running cloud: a claim's StorageClass cannot be corrected later. */
+function checkSharedVolumes(
+  service: ServiceDefinition<Spec>,
+  { storageClasses, claims }: Pick<Cluster, "storageClasses" | "claims">,
+  spec: Spec,
+): Finding[] {
+  const setting = `${service.name}.storage.storageClass`;
+  const isShared = spec.footprint.image.accessMode === "ReadWriteMany";
+  const isPatched = /storageClassName|accessModes/.test(
+    JSON.stringify(spec.settings[service.name].patches ?? []),
+  );
+  const blocks = isPatched ? "nothing" : claims.length > 0 ? "a later update" : "a first update";
+  return (service.volumeNeeds?.(spec) ?? [])
+    .filter(({ claim }) => !claims.some(({ metadata }) => metadata.name === claim))
+    .flatMap(({ storageClass: name = spec.settings.storageClass, alternative }): Finding[] => {
+      const storageClass = classOf(name, storageClasses);
+      if (!storageClass) return [{ ...noClass(name, storageClasses, setting), blocks }];
+      if (!isShared || !forOneNode.test(String(storageClass.provisioner))) return [];
+      return [
+        {
+          what: `${service.kind} needs a ReadWriteMany volume, which StorageClass ${storageClass.metadata.name} does not support`,
+          remedy: `set genestack:${setting} to a class with ReadWriteMany, such as NFS or CephFS; or ${alternative}`,
+          blocks,
+        },
+      ];
+    });
 }
 
 /**
@@ -79,11 +95,3 @@ function images({ storageClasses, claims }: Pick<Cluster, "storageClasses" | "cl
  */
 const forOneNode =
   /(^|\.)(ebs\.csi\.aws\.com|disk\.csi\.azure\.com|pd\.csi\.storage\.gke\.io|cinder\.csi\.openstack\.org|rbd\.csi\.ceph\.com|topolvm\.io|rancher\.io\/local-path)$/;
-
-const unshared = ({ metadata: { name } }: KubeObject): Finding => ({
-  what: `Glance needs a ReadWriteMany volume, which StorageClass ${name} does not support`,
-  remedy:
-    "set genestack:glance.storage.storageClass to a class with ReadWriteMany, such as NFS or CephFS; " +
-    "or store images elsewhere with genestack:glance.stores, which may be {} with genestack:ceph",
-  blocks: "a first update",
-});

@@ -5,7 +5,7 @@ import type { PublishedBuilds } from "../../releases/publishers";
 import type { Forks } from "../../releases/services";
 import type { Component } from "../../releases/versions";
 import type { CloudSpec } from "./cloud-spec";
-import type { ImageNeed, NodeNeed } from "./needs";
+import type { ImageNeed, NodeNeed, SecretNeed, SharedVolumeNeed } from "./needs";
 import type { ServiceSettings } from "./settings";
 
 /**
@@ -41,6 +41,8 @@ export interface ServiceDefinition<Spec extends CloudSpec = CloudSpec> {
   images?: (spec: Spec) => string[];
   imageNeeds?: (spec: Spec) => ImageNeed[];
   nodeNeeds?: (spec: Spec) => NodeNeed[];
+  secretNeeds?: (spec: Spec) => SecretNeed[];
+  volumeNeeds?: (spec: Spec) => SharedVolumeNeed[];
 }
 
 export interface Endpoint {

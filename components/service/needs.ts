@@ -41,3 +41,35 @@ export interface NodeNeed {
   /** What to do if a node lacks it. */
   remedy: string;
 }
+
+/** A Secret that a setting names, and that the user creates in the namespace `openstack`. */
+export interface SecretNeed {
+  /** Without `genestack:`. */
+  setting: string;
+  secret: string;
+  keys: readonly string[];
+}
+
+const storeKeys: Record<string, string[]> = {
+  s3: ["accessKey", "secretKey"],
+  rbd: ["keyring"],
+  ceph: ["keyring"],
+  swift: ["swift-store.conf"],
+};
+
+/** The Secret of a store or backend, if it has one. */
+export function storeSecret(
+  setting: string,
+  store?: { type: string; secret?: string; secretOptions?: string[] },
+): SecretNeed[] {
+  if (store?.secret === undefined) return [];
+  return [{ setting, secret: store.secret, keys: store.secretOptions ?? storeKeys[store.type] ?? [] }];
+}
+
+/** The PersistentVolumeClaim that all pods of a service mount. `SERVICE.storage` configures it. */
+export interface SharedVolumeNeed {
+  claim: string;
+  storageClass?: string;
+  /** How to do without it. */
+  alternative: string;
+}

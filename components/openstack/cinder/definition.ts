@@ -1,5 +1,5 @@
 import type { ServiceDefinition } from "../../service/definition";
-import { imageNeeds, nodeNeeds } from "./needs";
+import { imageNeeds, nodeNeeds, secretNeeds } from "./needs";
 import {
   backendOptions,
   cinderSettings,
@@ -34,4 +34,5 @@ export const cinder = {
   wrongOptions: wrongDriverOptions,
   imageNeeds,
   nodeNeeds,
+  secretNeeds,
 } as const satisfies ServiceDefinition<CinderSpec>;

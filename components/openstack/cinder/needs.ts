@@ -1,4 +1,12 @@
-import { type Feature, type ImageNeed, need, type NodeNeed, storeNeeds } from "../../service/needs";
+import {
+  type Feature,
+  type ImageNeed,
+  need,
+  type NodeNeed,
+  type SecretNeed,
+  storeNeeds,
+  storeSecret,
+} from "../../service/needs";
 import type { VolumeBackend } from "./backends";
 import { backendsOf, type CinderSpec, volumeBackupOf } from "./settings";
 
@@ -40,4 +48,13 @@ export function nodeNeeds(spec: CinderSpec): NodeNeed[] {
       ? [{ feature, setting, remedy: "install the kernel modules, or choose another type" }]
       : [];
   });
+}
+
+export function secretNeeds({ settings: { cinder } }: CinderSpec): SecretNeed[] {
+  return [
+    ...Object.entries(cinder.backends ?? {}).flatMap(([name, backend]) =>
+      storeSecret(`cinder.backends.${name}`, backend),
+    ),
+    ...storeSecret("cinder.backup", cinder.backup),
+  ];
 }

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { nameClash } from "../../service/ceph-settings";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
-import { storeNeeds } from "../../service/needs";
+import { storeNeeds, storeSecret } from "../../service/needs";
 import { purgingSettings, sharedStorage, webServers } from "../../service/settings";
 import { storageName } from "../../service/storage";
 import { imageStore, storeGroups, storesOf } from "./stores";
@@ -43,4 +43,19 @@ export const glance = {
     Object.entries(storesOf(settings)).flatMap(([name, { type }]) =>
       storeNeeds(`glance.stores.${name}`, "glance", type),
     ),
+  secretNeeds: ({ settings }) =>
+    Object.entries(settings.glance.stores ?? {}).flatMap(([name, store]) =>
+      storeSecret(`glance.stores.${name}`, store),
+    ),
+  volumeNeeds: ({ settings }) =>
+    Object.values(storesOf(settings)).some(({ type }) => type === "file")
+      ? [
+          {
+            claim: "glance-images",
+            storageClass: settings.glance.storage?.storageClass,
+            alternative:
+              "store images elsewhere with genestack:glance.stores, which may be {} with genestack:ceph",
+          },
+        ]
+      : [],
 } as const satisfies ServiceDefinition<GlanceSpec>;

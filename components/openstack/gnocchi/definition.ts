@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
-import { storeNeeds } from "../../service/needs";
+import { storeNeeds, storeSecret } from "../../service/needs";
 import { purgingSettings, sharedStorage } from "../../service/settings";
 import { measureStore } from "./stores";
 import { upstream } from "./upstream";
@@ -33,4 +33,15 @@ export const gnocchi = {
   settings,
   upstream,
   imageNeeds: ({ settings }) => storeNeeds("gnocchi.store", "gnocchi", settings.gnocchi.store?.type),
+  secretNeeds: ({ settings }) => storeSecret("gnocchi.store", settings.gnocchi.store),
+  volumeNeeds: ({ settings: { gnocchi } }) =>
+    (gnocchi.store?.type ?? "file") === "file"
+      ? [
+          {
+            claim: "gnocchi-measures",
+            storageClass: gnocchi.storage?.storageClass,
+            alternative: "store measures elsewhere with genestack:gnocchi.store",
+          },
+        ]
+      : [],
 } as const satisfies ServiceDefinition<GnocchiSpec>;

@@ -1,6 +1,12 @@
 import { images } from "../../../releases/images";
 import type { ServiceDefinition } from "../../service/definition";
-import { keystoneSettings, type KeystoneSpec, wrongDomainOptions, wrongProviders } from "./settings";
+import {
+  keystoneSettings,
+  type KeystoneSpec,
+  secretNeeds,
+  wrongDomainOptions,
+  wrongProviders,
+} from "./settings";
 import { upstream } from "./upstream";
 
 export const endpoints = {
@@ -20,4 +26,5 @@ export const keystone = {
   wrongOptions: wrongDomainOptions,
   images: ({ settings: { keystone, imageRegistry } }) =>
     Object.keys(keystone.identityProviders ?? {}).length > 0 ? [images(imageRegistry).apache] : [],
+  secretNeeds,
 } as const satisfies ServiceDefinition<KeystoneSpec>;

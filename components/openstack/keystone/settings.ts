@@ -3,6 +3,7 @@ import { checkConfiguration, errorsOf, findingText } from "../../../releases/cat
 import { releaseOf } from "../../../releases/selection";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { Draft } from "../../service/definition";
+import type { SecretNeed } from "../../service/needs";
 import { serviceSettings } from "../../service/settings";
 import { clashes, identityProviders, lacksMethod } from "./identity-providers";
 import { ldapDomains } from "./ldap-domains";
@@ -48,5 +49,20 @@ export function wrongProviders({ settings: { keystone, services } }: Draft<Keyst
     ...(lacksMethod(config)
       ? [`${key}: need the method openid, which keystone.conf [auth] methods lacks; add it there`]
       : []),
+  ];
+}
+
+export function secretNeeds({ settings: { keystone } }: KeystoneSpec): SecretNeed[] {
+  const { domains = {}, identityProviders = {} } = keystone;
+  return [
+    // Both the bind password and the CA are optional.
+    ...Object.entries(domains).flatMap(([name, { secret }]) =>
+      secret ? { setting: `keystone.domains.${name}`, secret, keys: [] } : [],
+    ),
+    ...Object.entries(identityProviders).map(([name, { secret }]) => ({
+      setting: `keystone.identityProviders.${name}`,
+      secret,
+      keys: ["clientSecret"],
+    })),
   ];
 }

@@ -32,4 +32,8 @@ export const magnum = {
     settings.magnum.managementCluster === undefined
       ? []
       : [need("magnum.managementCluster", "magnum", "magnum-capi-helm", "Cluster API")],
+  secretNeeds: ({ settings: { magnum } }) =>
+    magnum.managementCluster === undefined
+      ? []
+      : [{ setting: "magnum.managementCluster", secret: magnum.managementCluster, keys: ["kubeconfig"] }],
 } as const satisfies ServiceDefinition<MagnumSpec>;

@@ -39,7 +39,7 @@ const good: Cluster = {
     certManagers: [],
     certificates: {},
     pendingCertificates: {},
-    backupKeys: [],
+    secrets: new Map(),
     migrations: [],
     mayManage: true,
   },
@@ -235,15 +235,40 @@ test("A certificate that is missing, has ended, or is for others is found", asyn
   assert.deepEqual(more, []);
 });
 
+test("A service that joins a running cloud needs a class for its shared volume", async () => {
+  const cluster = {
+    storageClasses: [
+      storageClass("disks", { provisioner: "rbd.csi.ceph.com" }),
+      { ...storageClass("files"), metadata: { name: "files" } },
+    ],
+    claims: [claim("glance-images", "files")],
+  };
+  const found = async (gnocchi: object, claims = cluster.claims) =>
+    (await findings({ ...cluster, claims }, { services: ["keystone", "glance", "gnocchi"], gnocchi })).map(
+      ({ what, blocks }) => `${what}: ${blocks}`,
+    );
+  const unshared = "Gnocchi needs a ReadWriteMany volume, which StorageClass disks does not support";
+  assert.deepEqual(await found({}), [`${unshared}: a later update`]);
+  assert.deepEqual(await found({ storage: { storageClass: "file" } }), [
+    "StorageClass file does not exist: a later update",
+  ]);
+  assert.deepEqual(await found({ storage: { storageClass: "files" } }), []);
+  assert.deepEqual(await found({}, [...cluster.claims, claim("gnocchi-measures", "disks")]), []);
+  const patch = { target: { kind: "PersistentVolumeClaim" }, patch: { spec: { storageClassName: "files" } } };
+  assert.deepEqual(await found({ patches: [patch] }), [`${unshared}: nothing`]);
+});
+
 test("A bucket with restore points needs its Secret before any update", async () => {
   const bucket = { endpoint: "https://s3.example.org", bucket: "cloud", secret: "restore-points" };
   const settings = { backup: { target: { type: "s3", ...bucket } } };
-  const backupKeys = ["accessKey", "secretKey"];
-  const [found, ...others] = await findings({ backupKeys }, settings);
+  const withKeys = (...more: string[]) => ({
+    secrets: new Map([["restore-points", ["accessKey", "secretKey", ...more]]]),
+  });
+  const [found, ...others] = await findings(withKeys(), settings);
   assert.match(found!.what, /^backups need encryptionKey in the Secret openstack\/restore-points$/);
   assert.match(found!.remedy, /^kubectl create secret generic restore-points -n openstack /);
   assert.deepEqual([found!.blocks, others], ["every update", []]);
-  assert.deepEqual(await findings({ backupKeys: [...backupKeys, "encryptionKey"] }, settings), []);
+  assert.deepEqual(await findings(withKeys("encryptionKey"), settings), []);
 });
 
 test("Tables of a newer release are a finding, unless older data takes their place", async () => {

@@ -1,0 +1,46 @@
+// @needs cloud
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { attempt } from "../../lib/run";
+import { kubectl, namespace, pulumi } from "../support/cloud";
+import { configure, inProject, skipCheckpoints } from "../support/operator";
+
+const secret = "missing-secret-test";
+const s3 = { type: "s3", endpoint: "https://s3.example.org", bucket: "images", secret };
+
+skipCheckpoints();
+configure({ glance: { stores: { file: { type: "file" }, s3 } } });
+after(() => kubectl("delete", "secret", secret, "-n", namespace, "--ignore-not-found"));
+
+async function findings() {
+  const { stdout } = await attempt("genestack", ["check", "--stack=aio", "--json"], inProject);
+  return JSON.parse(stdout).findings.map(({ what }) => what);
+}
+
+const setKeys = (stringData: object) =>
+  kubectl("patch", "secret", secret, "-n", namespace, `--patch=${JSON.stringify({ stringData })}`);
+
+test("An update whose Secret is missing stops before it changes a workload", async () => {
+  const generation = () =>
+    kubectl("get", "deployment/glance-api", "-n", namespace, "--output=jsonpath={.metadata.generation}");
+  const before = await generation();
+  const { code, stdout } = await pulumi(["up", "--yes", "--skip-preview"]);
+  assert.notEqual(code, 0);
+  assert.match(
+    stdout,
+    /glance\.stores\.s3 needs the Secret openstack\/missing-secret-test, which does not exist/,
+  );
+  assert.equal(await generation(), before);
+});
+
+test("genestack check names the keys that are missing, until all exist", async () => {
+  const needs = (keys: string) => [
+    `genestack:glance.stores.s3 needs ${keys} in the Secret openstack/${secret}`,
+  ];
+  await kubectl("create", "secret", "generic", secret, "-n", namespace);
+  assert.deepEqual(await findings(), needs("accessKey and secretKey"));
+  await setKeys({ accessKey: "a", secretkey: "b" });
+  assert.deepEqual(await findings(), needs("secretKey"));
+  await setKeys({ secretKey: "b" });
+  assert.deepEqual(await findings(), []);
+});

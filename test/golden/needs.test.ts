@@ -1,0 +1,61 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { podSpec } from "../../components/chart/object";
+import { specOf } from "../../settings/footprints";
+import { cloudSettings } from "../../settings/read";
+import { services } from "../../settings/services";
+import { everything, objectsOf, previewSteps } from "../support/preview";
+import { userSecrets } from "../support/user-secrets";
+
+/* The preflight checks what the definitions declare, which must be what the pods use. */
+
+async function render(settings: object) {
+  const overlay = Object.fromEntries(
+    Object.entries(settings).map(([key, value]) => [`genestack:${key}`, value]),
+  );
+  const steps = await previewSteps("base", { ...everything, ...overlay });
+  return {
+    objects: objectsOf(steps).map(({ object }) => object as any),
+    spec: specOf(cloudSettings({ footprint: "base", domain: "cloud.example.org", ...settings })),
+  };
+}
+
+const distinct = (items: string[]) => [...new Set(items)].sort();
+
+test("The declared Secrets are those that the pods mount or read", async () => {
+  const { objects, spec } = await render({
+    ...userSecrets,
+    imageRegistry: "genestack.local",
+    release: "2026.1",
+    ceilometer: {},
+  });
+  const needs = services.flatMap((service) => service.secretNeeds?.(spec) ?? []);
+  const references = objects
+    .flatMap((object): any => podSpec(object) ?? [])
+    .flatMap(({ volumes = [], containers }) => [
+      ...volumes.map(({ secret }) => ({ name: secret?.secretName })),
+      ...containers.flatMap(({ env = [] }) => env.map(({ valueFrom }) => valueFrom?.secretKeyRef)),
+    ])
+    .filter((reference) => reference?.name?.startsWith("site-"));
+  assert.deepEqual(distinct(needs.map(({ secret }) => secret)), distinct(references.map(({ name }) => name)));
+  const variables = references.filter(({ key }) => key);
+  assert.deepEqual(
+    distinct(variables.map(({ name, key }) => `${name}/${key}`)),
+    distinct(
+      needs
+        .filter(({ secret }) => variables.some(({ name }) => name === secret))
+        .flatMap(({ secret, keys }) => keys.map((key) => `${secret}/${key}`)),
+    ),
+  );
+});
+
+test("The declared shared volumes are the ReadWriteMany claims", async () => {
+  const { objects, spec } = await render({});
+  const shared = objects.filter(
+    ({ kind, spec }) => kind === "PersistentVolumeClaim" && spec.accessModes.includes("ReadWriteMany"),
+  );
+  assert.deepEqual(
+    distinct(services.flatMap((service) => service.volumeNeeds?.(spec) ?? []).map(({ claim }) => claim)),
+    distinct(shared.map(({ metadata }) => metadata.name)),
+  );
+});
