@@ -9,7 +9,7 @@ import { cloudType } from "./cluster/deployed";
 import { guardDestroy } from "./cluster/destroy-guard";
 import { refuseImpossibleChanges } from "./infrastructure";
 import { createBackups } from "./install/backups";
-import { checkCharts, checkCluster, type Declared, smallObjectsCreated } from "./install/checks";
+import { checkUpdate, type Declared, smallObjectsCreated } from "./install/checks";
 import { createGateway } from "./install/gateway";
 import { pullImages } from "./install/image-pull-secret";
 import { checkCeph, declareResources, registerObjectStorage } from "./install/jobs";
@@ -48,10 +48,7 @@ export class Cloud extends pulumi.ComponentResource {
     const { provider, target } = bindCluster(name, settings.moveToCluster, opts);
     // Every resource waits for the checks, so that a mistake stops the program before anything is applied.
     const declared = deferred<Declared>();
-    const checked = Promise.all([
-      checkCluster(name, spec, target, opts),
-      checkCharts(spec, declared.promise),
-    ]).then(([cluster]) => cluster);
+    const checked = checkUpdate(name, spec, target, declared.promise, opts);
     super(
       cloudType,
       name,

@@ -1,10 +1,15 @@
 import type * as pulumi from "@pulumi/pulumi";
+import { UserError } from "../../lib/error";
+import { kubectlWith } from "../../lib/kubectl";
 import type { Spec } from "../../settings/footprints";
+import { installedServices } from "../../settings/services";
 import { allRendered } from "../chart";
 import type { Target } from "../cluster/bind";
 import { awaitDependencies } from "../cluster/dependencies";
 import { checkServices } from "../openstack";
 import { type Cluster, preflight } from "../preflight";
+import { backendFindings } from "../preflight/backends";
+import { textOf } from "../preflight/finding";
 import type { Infrastructure, Services } from "./services";
 
 /** A cloud's components, once its constructor has declared them all. */
@@ -12,8 +17,21 @@ export interface Declared extends Infrastructure {
   services: Services;
 }
 
+/** All checks that an update must pass. Returns the cluster, if there is one. */
+export async function checkUpdate(
+  name: string,
+  spec: Spec,
+  target: Promise<Target>,
+  declared: Promise<Declared>,
+  opts: pulumi.ComponentResourceOptions,
+): Promise<Cluster | undefined> {
+  const [cluster] = await Promise.all([checkCluster(name, spec, target, opts), checkCharts(spec, declared)]);
+  if (cluster) await checkBackends(spec, await target, await declared);
+  return cluster;
+}
+
 /** Runs the preflight checks once everything that the cloud depends on exists. Returns the cluster, if there is one. */
-export async function checkCluster(
+async function checkCluster(
   name: string,
   spec: Spec,
   target: Promise<Target>,
@@ -24,15 +42,25 @@ export async function checkCluster(
 }
 
 /** Waits until all charts are rendered and patched, and checks the rules across services. */
-export async function checkCharts(
-  { settings: { region } }: Spec,
-  declared: Promise<Declared>,
-): Promise<void> {
+async function checkCharts({ settings: { region } }: Spec, declared: Promise<Declared>): Promise<void> {
   const { database, queue, cache, services } = await declared;
   const { keystone } = services;
   await allRendered(() =>
     checkServices({ region, database, queue, cache, keystone, services: Object.values(services) }),
   );
+}
+
+async function checkBackends({ settings }: Spec, { flags }: Target, { services }: Declared): Promise<void> {
+  const kubectl = kubectlWith(flags, 60);
+  const findings = await Promise.all(
+    installedServices(settings).map(async ({ name, backends }) =>
+      backends ? backendFindings(name, backends, services[name]!.objects!, kubectl) : [],
+    ),
+  );
+  if (findings.flat().length > 0)
+    throw new UserError("the update would make existing resources unusable", {
+      why: textOf(findings.flat()),
+    });
 }
 
 /**

@@ -6,16 +6,12 @@ import type { KubeObject } from "../chart";
 import { poolVariable } from "../openstack/nova/ceph";
 import { runsLibvirt } from "../openstack/nova/settings";
 import { poolFor } from "../service/ceph-settings";
-import { python } from "../service/program";
 import type { Finding } from "./finding";
+import { queryIn } from "./query";
 
-/** Prints the instances that have a root, ephemeral or swap disk outside Cinder. Offloaded ones have no host. */
-const listInstances = `
-import os, sqlalchemy
-query = """SELECT DISTINCT i.uuid FROM instances i JOIN block_device_mapping b ON b.instance_uuid = i.uuid
-  WHERE i.deleted = 0 AND i.host IS NOT NULL AND b.deleted = 0 AND b.destination_type = 'local'"""
-with sqlalchemy.create_engine(os.environ["OS_DATABASE__CONNECTION"]).connect() as connection:
-    print(*connection.execute(sqlalchemy.text(query)).scalars())`;
+/** The instances that have a root, ephemeral or swap disk outside Cinder. Offloaded ones have no host. */
+const listInstances = `SELECT DISTINCT i.uuid FROM instances i JOIN block_device_mapping b ON b.instance_uuid = i.uuid
+  WHERE i.deleted = 0 AND i.host IS NOT NULL AND b.deleted = 0 AND b.destination_type = 'local'`;
 
 const location = (pool?: string): string => (pool ? `the Ceph pool ${pool}` : "the compute nodes");
 
@@ -46,10 +42,11 @@ export async function instanceDiskFindings(
 }
 
 async function lostDisks(kubectl: Kubectl): Promise<string | undefined> {
-  const exec = ["exec", "--namespace=openstack", "statefulset/nova-conductor", "--container=conductor"];
   try {
-    const instances = (await kubectl(...exec, "--", python, "-c", listInstances)).match(/\S+/g);
-    if (!instances) return undefined;
+    const instances = (
+      await queryIn(kubectl, "statefulset/nova-conductor", "conductor", listInstances)
+    ).flat();
+    if (instances.length === 0) return undefined;
     const more = instances.length > 5 ? ` and ${instances.length - 5} more` : "";
     return `these instances would lose theirs: ${instances.slice(0, 5).join(", ")}${more}`;
   } catch (error) {

@@ -27,6 +27,16 @@ let instance: Instance;
 let oldVolume: string;
 let written: string;
 
+const byName = {
+  type: "rbd",
+  pool: "volumes",
+  user: "cinder",
+  secret: "ceph-cinder",
+  monitors: localCeph.monitors,
+  secretUuid: "457eb676-33da-42ec-9a8c-9293d545c337",
+};
+const cinder = { backends: { files: { type: "files", size: "20Gi" }, "by-name": byName } };
+
 const libvirtPods = () =>
   kubectl("get", "pods", "-n", namespace, "-l", "app.kubernetes.io/component=libvirt", "-o", "name");
 const deploy = (config: object) =>
@@ -51,18 +61,9 @@ test("The preview refuses missing keyrings, and names the instance that would lo
 
 test("Without instance disks, Ceph is added, and the running libvirt attaches its volumes", async () => {
   const pods = await libvirtPods();
-  const secretUuid = "457eb676-33da-42ec-9a8c-9293d545c337";
-  const second = {
-    type: "rbd",
-    pool: "volumes",
-    user: "cinder",
-    secret: "ceph-cinder",
-    monitors: localCeph.monitors,
-    secretUuid,
-  };
   await deploy({
     "genestack:ceph": { ...localCeph, instances: { enabled: false } },
-    "genestack:cinder": { backends: { files: { type: "files", size: "20Gi" }, "by-name": second } },
+    "genestack:cinder": cinder,
   });
   assert.equal(await libvirtPods(), pods);
   const volume = await createVolume(api, { volume_type: "by-name" });
@@ -77,7 +78,7 @@ test("Without instance disks, Ceph is added, and the running libvirt attaches it
 test("Shelving moves the instance's disk into Ceph, and its old volume stays usable", async () => {
   await act({ shelve: null });
   await untilStatus(api, "compute", `/servers/${instance.id}`, "SHELVED_OFFLOADED");
-  await deploy({ "genestack:ceph": { monitors: localCeph.monitors } });
+  await deploy({ "genestack:ceph": { monitors: localCeph.monitors }, "genestack:cinder": cinder });
   await act({ unshelve: null });
   await untilActive(api, instance.id);
   assert.match(await runInCeph("rbd", "ls", "vms"), new RegExp(instance.id));

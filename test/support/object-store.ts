@@ -1,9 +1,17 @@
-import { spawn } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildGo } from "../../images/tools/go";
-import { objectsFor, objectStore, prepareStore, storeProcess } from "../../local/node/object-store";
+import {
+  type Credentials,
+  objectsFor,
+  objectStore,
+  prepareStore,
+  storeProcess,
+} from "../../local/node/object-store";
 import { objectStore as program } from "../../local/tools";
 import { eventually } from "./cloud";
 
@@ -11,6 +19,8 @@ import { eventually } from "./cloud";
 export interface OwnStore {
   /** What a cluster needs to use it: a namespace, and the Secret with its credentials. */
   objects: string;
+  /** Revokes its keys, and returns `objects` with new ones. */
+  rotateKeys: () => Promise<string>;
   stop: () => void;
 }
 
@@ -18,19 +28,34 @@ export interface OwnStore {
 export async function startOwnStore(): Promise<OwnStore> {
   const folder = mkdtempSync(join(tmpdir(), "genestack-store-"));
   const credentials = prepareStore(folder);
-  const [args, variables] = storeProcess(folder, credentials);
-  const server = spawn(await buildGo(program), args, {
-    env: { ...process.env, ...variables },
-    stdio: "inherit",
-  });
-  await eventually("object store", 60, async () => (await fetch(`${objectStore.endpoint}/health`)).ok);
+  let server = await serve(folder, credentials);
   return {
-    objects: objectsFor(credentials)
-      .map((object) => JSON.stringify(object))
-      .join("\n---\n"),
+    objects: manifestsFor(credentials),
+    rotateKeys: async () => {
+      server.kill();
+      await once(server, "exit");
+      const rotated = { ...credentials, accessKey: randomUUID(), secretKey: `${randomUUID()}/+` };
+      server = await serve(folder, rotated);
+      return manifestsFor(rotated);
+    },
     stop: () => {
       server.kill();
       rmSync(folder, { recursive: true });
     },
   };
 }
+
+async function serve(folder: string, credentials: Credentials): Promise<ChildProcess> {
+  const [args, variables] = storeProcess(folder, credentials);
+  const server = spawn(await buildGo(program), args, {
+    env: { ...process.env, ...variables },
+    stdio: "inherit",
+  });
+  await eventually("object store", 60, async () => (await fetch(`${objectStore.endpoint}/health`)).ok);
+  return server;
+}
+
+const manifestsFor = (credentials: Credentials): string =>
+  objectsFor(credentials)
+    .map((object) => JSON.stringify(object))
+    .join("\n---\n");

@@ -1,4 +1,5 @@
 import type { ServiceDefinition } from "../../service/definition";
+import { backendFacts } from "./backends";
 import { imageNeeds, nodeNeeds, secretNeeds } from "./needs";
 import {
   backendOptions,
@@ -29,6 +30,7 @@ export const cinder = {
   settings: cinderSettings,
   upstream,
   backup: { disposable: ["cinder-internal-tenant"] },
+  backends: backendFacts,
   optionDefaults: backendOptions,
   wrongSettings: wrongBackends,
   wrongOptions: wrongDriverOptions,

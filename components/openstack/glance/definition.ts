@@ -5,7 +5,7 @@ import type { ServiceDefinition } from "../../service/definition";
 import { storeNeeds, storeSecret } from "../../service/needs";
 import { purgingSettings, sharedStorage, webServers } from "../../service/settings";
 import { storageName } from "../../service/storage";
-import { imageStore, storeGroups, storesOf } from "./stores";
+import { imageStore, storeFacts, storeGroups, storesOf } from "./stores";
 import { upstream } from "./upstream";
 
 export const endpoints = {
@@ -31,6 +31,7 @@ export const glance = {
   settings,
   upstream,
   backup: { disposable: ["glance-limits"], restorableAlone: true },
+  backends: storeFacts,
   optionDefaults: ({ settings }) => {
     const { enabled_backends, groups } = storeGroups(storesOf(settings));
     return { "glance-api.conf": { DEFAULT: { enabled_backends }, ...groups } };

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { isCidr } from "../../../lib/cidr";
 import { objectName } from "../../chart/name-settings";
+import type { BackendFacts } from "../../service/backend-facts";
 import { type CephSettings, cephStorageName, poolFor } from "../../service/ceph-settings";
 import { environmentName, type Groups } from "../../service/configuration";
 import { type Access, ceph, cephPool, s3, s3Bucket } from "../../service/storage";
@@ -100,4 +101,26 @@ export const storeGroups = (stores: ImageStores) => {
       all.map(([name, chosen]): [string, Groups[string]] => [name, store(name, chosen).options]),
     ),
   };
+};
+
+const locationOptions = [
+  "filesystem_store_datadir",
+  "rbd_store_pool",
+  "s3_store_bucket",
+  "swift_store_container",
+];
+
+export const storeFacts: BackendFacts = {
+  noun: "store",
+  setting: "stores",
+  file: "glance-api.conf",
+  lists: { DEFAULT: "enabled_backends" },
+  resources: "images",
+  // An image's location is a full URL, by which Glance also finds a renamed store: update_store_in_locations.
+  succeeds: (current, next) =>
+    current.type === next.type &&
+    (current.name === next.name ||
+      locationOptions.every((name) => current.options[name] === next.options[name])),
+  usage: `SELECT JSON_VALUE(meta_data, '$.store'), COUNT(*) FROM image_locations
+    WHERE deleted = 0 AND status = 'active' GROUP BY 1`,
 };

@@ -31,6 +31,15 @@ export const neutron = {
   settings: neutronSettings,
   upstream,
   backup: { disposable: ["ovn-tls", "ovn-node-ca"] },
+  backends: {
+    noun: "provider network",
+    setting: "providerNetworks",
+    file: "ml2_conf.ini",
+    lists: { ml2_type_flat: "flat_networks", ml2_type_vlan: "network_vlan_ranges" },
+    resources: "networks",
+    succeeds: (current, next) => next.name === current.name || next.name === "*",
+    usage: "SELECT physical_network, COUNT(DISTINCT network_id) FROM networksegments GROUP BY 1",
+  },
   agentRoles: { neutron: ["network", "compute"], ovn: ["network", "compute"] },
   images: ({ settings }) => {
     const { ovn, openvswitch } = images(settings.imageRegistry);

@@ -1,0 +1,20 @@
+import type { Kubectl } from "../../lib/kubectl";
+import { python } from "../service/program";
+
+const script = `
+import os, sys, sqlalchemy
+with sqlalchemy.create_engine(os.environ["OS_DATABASE__CONNECTION"]).connect() as connection:
+    for row in connection.execute(sqlalchemy.text(sys.argv[1])):
+        print(*row, sep="\\t")`;
+
+/** Runs SQL in a pod of a service, such as `deployment/glance-api`, with that service's account. Returns the rows. */
+export async function queryIn(
+  kubectl: Kubectl,
+  workload: string,
+  container: string,
+  sql: string,
+): Promise<string[][]> {
+  const exec = ["exec", "--namespace=openstack", workload, `--container=${container}`];
+  const output = await kubectl(...exec, "--", python, "-c", script, sql);
+  return (output.match(/.+/g) ?? []).map((line) => line.split("\t"));
+}
