@@ -3,9 +3,9 @@ import type { Kubectl } from "../../lib/kubectl";
 import { parseIni } from "../../releases/catalogue/ini";
 import type { KubeObject } from "../chart";
 import type { BackendFacts, EnabledBackend } from "../service/backend-facts";
-import { items } from "./cluster";
 import type { Finding } from "./finding";
 import { queryIn } from "./query";
+import { items } from "./read";
 
 /** On the running API's Deployment, so that it also works for a rollback, which deploys an earlier stack file. */
 const ABANDON = "genestack.io/abandon";

@@ -8,7 +8,7 @@ const keys = ["accessKey", "secretKey", "encryptionKey"];
 export function checkBackups({ secrets }: Pick<Cluster, "secrets">, { backup }: Settings): Finding[] {
   if (backup.target?.type !== "s3") return [];
   const { secret } = backup.target;
-  const missing = keys.filter((key) => !secrets.get(secret)?.includes(key));
+  const missing = keys.filter((key) => !secrets.get(secret)?.has(key));
   if (missing.length === 0) return [];
   const lines = keys.map((key) => `${key}=...`).join(", ");
   return [

@@ -1,4 +1,4 @@
-import { type Kubectl, kubectlWith, NoCluster } from "../../lib/kubectl";
+import { type Kubectl, kubectlWith } from "../../lib/kubectl";
 import type { Settings } from "../../settings/schema";
 import type { KubeObject } from "../chart";
 import { namespacesOf } from "../infrastructure/namespace";
@@ -8,7 +8,8 @@ import type { Finding } from "./finding";
 import { instanceDiskFindings } from "./instance-disks";
 import { type NetworkPlugin, networkPluginOf } from "./network-plugin";
 import { readReadyOvnReplicas } from "./ovn";
-import { readSecretKeys, type SecretKeys } from "./secrets";
+import { items, json } from "./read";
+import { readSecrets, type Secrets } from "./secrets";
 import { isMigration, type Migration, migrationsOf } from "./tables";
 
 /** What there is on a cluster before anything is applied to it. */
@@ -39,7 +40,7 @@ export interface Cluster {
   certificates: Record<string, string>;
   /** Names of the certificates that cert-manager was asked for and has not got, with what it says about them. */
   pendingCertificates: Record<string, string>;
-  secrets: SecretKeys;
+  secrets: Secrets;
   migrations: Migration[];
   /** All Jobs of the cloud. */
   jobs?: KubeObject[];
@@ -102,7 +103,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
       : [],
     gateway ? readCertificates(kubectl) : {},
     apis.includes("cert-manager.io") ? readPending(kubectl) : {},
-    readSecretKeys(settings, kubectl),
+    readSecrets(settings, kubectl),
     items(kubectl, "jobs", "--namespace=openstack", "--selector=app.kubernetes.io/part-of=genestack"),
     readReadyOvnReplicas(kubectl),
     monitoring.enabled && apis.includes("monitoring.coreos.com")
@@ -142,22 +143,6 @@ const certManager = "app.kubernetes.io/name=cert-manager,app.kubernetes.io/compo
 
 const groupsIn = (answer: unknown) =>
   (answer as { groups: { name: string }[] }).groups.map(({ name }) => name);
-
-async function json(kubectl: Kubectl, ...args: string[]): Promise<unknown> {
-  const answer = await kubectl(...args);
-  try {
-    return JSON.parse(answer);
-  } catch {
-    // A busy cluster has ended an answer early.
-    throw new NoCluster("the cluster cannot be read", {
-      why: `\`kubectl ${args.join(" ")}\` returned ${answer.length} characters that are not valid JSON`,
-      remedy: "run the command again",
-    });
-  }
-}
-
-export const items = async (kubectl: Kubectl, ...what: string[]): Promise<KubeObject[]> =>
-  ((await json(kubectl, "get", ...what, "--output=json")) as { items: KubeObject[] }).items;
 
 async function readPrometheusOperator(kubectl: Kubectl): Promise<Cluster["prometheusOperator"]> {
   const found = await kubectl(

@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Kubectl } from "../../lib/kubectl";
 import { waiter } from "../../lib/wait";
 import type { KubeObject } from "../chart";
-import { items } from "./cluster";
+import { items } from "./read";
 import { componentSelector, schemaJobs } from "./tables";
 
 const ifStuck = "If a Job is stuck, read its log, and stop it with `kubectl delete -n openstack job/NAME`";

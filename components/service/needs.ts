@@ -48,6 +48,8 @@ export interface SecretNeed {
   setting: string;
   secret: string;
   keys: readonly string[];
+  /** Whether their values are OpenStack options, which pods get as environment variables. Default: they are files. */
+  areOptions?: boolean;
 }
 
 const storeKeys: Record<string, string[]> = {
@@ -63,7 +65,9 @@ export function storeSecret(
   store?: { type: string; secret?: string; secretOptions?: string[] },
 ): SecretNeed[] {
   if (store?.secret === undefined) return [];
-  return [{ setting, secret: store.secret, keys: store.secretOptions ?? storeKeys[store.type] ?? [] }];
+  const { type, secret, secretOptions } = store;
+  const keys = secretOptions ?? storeKeys[type] ?? [];
+  return [{ setting, secret, keys, areOptions: type === "s3" || secretOptions !== undefined }];
 }
 
 /** The PersistentVolumeClaim that all pods of a service mount. `SERVICE.storage` configures it. */

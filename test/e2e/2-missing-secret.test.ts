@@ -33,14 +33,16 @@ test("An update whose Secret is missing stops before it changes a workload", asy
   assert.equal(await generation(), before);
 });
 
-test("genestack check names the keys that are missing, until all exist", async () => {
-  const needs = (keys: string) => [
-    `genestack:glance.stores.s3 needs ${keys} in the Secret openstack/${secret}`,
-  ];
+test("genestack check names each key that is missing or unusable", async () => {
+  const place = `the Secret openstack/${secret}`;
+  const needs = (key: string) => `genestack:glance.stores.s3 needs the key ${key} in ${place}`;
   await kubectl("create", "secret", "generic", secret, "-n", namespace);
-  assert.deepEqual(await findings(), needs("accessKey and secretKey"));
-  await setKeys({ accessKey: "a", secretkey: "b" });
-  assert.deepEqual(await findings(), needs("secretKey"));
-  await setKeys({ secretKey: "b" });
+  assert.deepEqual(await findings(), [needs("accessKey"), needs("secretKey")]);
+  await setKeys({ accessKey: "a\n", secretkey: "b" });
+  assert.deepEqual(await findings(), [
+    `the key accessKey of ${place} ends in a line break`,
+    needs("secretKey"),
+  ]);
+  await setKeys({ accessKey: "a", secretKey: "b" });
   assert.deepEqual(await findings(), []);
 });

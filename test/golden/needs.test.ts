@@ -43,7 +43,7 @@ test("The declared Secrets are those that the pods mount or read", async () => {
     distinct(variables.map(({ name, key }) => `${name}/${key}`)),
     distinct(
       needs
-        .filter(({ secret }) => variables.some(({ name }) => name === secret))
+        .filter(({ areOptions }) => areOptions)
         .flatMap(({ secret, keys }) => keys.map((key) => `${secret}/${key}`)),
     ),
   );

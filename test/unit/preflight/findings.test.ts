@@ -262,7 +262,9 @@ test("A bucket with restore points needs its Secret before any update", async ()
   const bucket = { endpoint: "https://s3.example.org", bucket: "cloud", secret: "restore-points" };
   const settings = { backup: { target: { type: "s3", ...bucket } } };
   const withKeys = (...more: string[]) => ({
-    secrets: new Map([["restore-points", ["accessKey", "secretKey", ...more]]]),
+    secrets: new Map([
+      ["restore-points", new Map(["accessKey", "secretKey", ...more].map((key) => [key, undefined]))],
+    ]),
   });
   const [found, ...others] = await findings(withKeys(), settings);
   assert.match(found!.what, /^backups need encryptionKey in the Secret openstack\/restore-points$/);
