@@ -1,7 +1,7 @@
 cinder:
   description: Cinder, the block storage service.
 cinder.backends:
-  description: Volume backends by name. The first one is the default, unless genestack:ceph adds its own.
+  description: Volume backends by name. The alphabetically first is the default, unless genestack:ceph adds its own.
   footprint: volumes
 cinder.backends.NAME.type:
   description: Kind of backend. driver is any other Cinder driver; files is for trials on one node.

@@ -5,7 +5,7 @@ glance.storage.size:
   footprint: image.storage
   example: 1Ti
 glance.stores:
-  description: Image stores by name. The first one is the default, unless genestack:ceph adds its own.
+  description: Image stores by name. The alphabetically first is the default, unless genestack:ceph adds its own.
   default: One store of type file
 glance.stores.NAME.type:
   description: Kind of store.
