@@ -4,6 +4,7 @@ import { delimiter, join } from "node:path";
 import { UserError } from "../lib/error";
 import { backendUrl } from "../lib/file-backend";
 import { bin, project, state } from "../lib/paths";
+import { shellQuote } from "../lib/shell";
 import { trustVariables } from "./authorities";
 import { hostClient } from "./client";
 import { kubeconfig } from "./kubeconfig";
@@ -82,9 +83,8 @@ export function kubeconfigOf(cluster: Cluster): string {
 
 /** Writes `.genestack/env`, which any POSIX shell can source. */
 export function writeEnvironment(variables: Record<string, string>): void {
-  const quote = (text: string) => `'${text.replaceAll("'", `'\\''`)}'`;
   const shell = (name: string, value: string) =>
-    name === "PATH" ? `${quote(withoutOwnPath(value))}:"$PATH"` : quote(value);
+    name === "PATH" ? `${shellQuote(withoutOwnPath(value))}:"$PATH"` : shellQuote(value);
   const lines = Object.entries(variables).map(([name, value]) => `export ${name}=${shell(name, value)}`);
   writeFileSync(envFile, `${lines.join("\n")}\n`);
 }

@@ -144,5 +144,14 @@ export function podSpec(object: KubeObject): JsonObject | undefined {
   return podTemplate(object)?.spec as JsonObject | undefined;
 }
 
+interface VolumeSource {
+  configMap?: { name: string };
+  projected?: { sources: VolumeSource[] };
+}
+
+/** Names of the ConfigMaps in a pod's volumes. */
+export const configMapsOf = (volumes: VolumeSource[]): string[] =>
+  volumes.flatMap(({ configMap, projected }) => configMap?.name ?? configMapsOf(projected?.sources ?? []));
+
 /** Charts see this version wherever they are rendered; the live cluster's would make previews differ. */
 export const DEFAULT_KUBE_VERSION = "v1.33.0";

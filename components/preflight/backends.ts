@@ -1,8 +1,8 @@
 import { messageOf } from "../../lib/error";
 import type { Kubectl } from "../../lib/kubectl";
-import { parseIni } from "../../releases/catalogue/ini";
-import type { KubeObject } from "../chart";
-import type { BackendFacts, EnabledBackend } from "../service/backend-facts";
+import { shellQuote } from "../../lib/shell";
+import { configMapsOf, type KubeObject } from "../chart/object";
+import type { BackendFacts, EnabledBackend, MountedFiles } from "../service/backend-facts";
 import type { Finding } from "./finding";
 import { queryIn } from "./query";
 import { items } from "./read";
@@ -16,7 +16,7 @@ const ABANDON = "genestack.io/abandon";
  */
 export async function backendFindings(
   service: string,
-  facts: BackendFacts,
+  kinds: readonly BackendFacts[],
   rendered: KubeObject[],
   kubectl: Kubectl,
 ): Promise<Finding[]> {
@@ -24,16 +24,17 @@ export async function backendFindings(
   const selector = `--selector=app.kubernetes.io/name=${service}`;
   const running = await items(kubectl, "deployments,configmaps", "--namespace=openstack", selector);
   const abandoned = deploymentIn(running, api)?.metadata.annotations?.[ABANDON]?.split(",") ?? [];
-  const next = enabledBackends(rendered, api, facts);
-  const removed = enabledBackends(running, api, facts)
-    .filter((current) => !next.some((backend) => facts.succeeds(current, backend)))
-    .map(({ name }) => name)
-    .filter((name) => !abandoned.includes(name));
-  if (removed.length === 0) return [];
+  const [current, next] = [mountedFiles(running, api), mountedFiles(rendered, api)];
+  const removed = kinds.flatMap((facts) => removedBackends(facts, current, next));
+  const candidates = removed
+    .filter(({ partOf }) => !removed.some(({ name }) => name === partOf))
+    .filter(({ name }) => !abandoned.includes(name));
+  const inUse = (
+    await Promise.all(kinds.map((facts) => usedBackends(candidates, facts, api, kubectl)))
+  ).flat();
 
-  const contents = await contentsOf(removed, api, facts, kubectl);
-  const names = [...abandoned, ...contents.keys()].join();
-  return [...contents].map(([name, content]) => ({
+  const names = shellQuote([...abandoned, ...inUse.map(({ name }) => name)].join());
+  return inUse.map(({ name, facts, content }) => ({
     what: `the update removes or replaces ${service}'s ${facts.noun} ${name}, ${content}`,
     remedy:
       `keep it (see genestack:${service}.${facts.setting}), or move or delete its ${facts.resources} first. ` +
@@ -42,60 +43,50 @@ export async function backendFindings(
   }));
 }
 
-/** Backend -> what it has, for those that are not known to be empty. */
-async function contentsOf(
-  backends: string[],
+interface Removed extends EnabledBackend {
+  facts: BackendFacts;
+}
+
+function removedBackends(facts: BackendFacts, current: MountedFiles, next: MountedFiles): Removed[] {
+  const { enabled, succeeds = (one, other) => one.name === other.name } = facts;
+  const remaining = enabled(next);
+  return enabled(current)
+    .filter((backend) => !remaining.some((other) => succeeds(backend, other)))
+    .map((backend) => ({ ...backend, facts }));
+}
+
+/** The backends of one kind that are not known to be empty, with what they have. */
+async function usedBackends(
+  backends: Removed[],
+  facts: BackendFacts,
   api: string,
-  { usage, resources }: BackendFacts,
   kubectl: Kubectl,
-): Promise<Map<string, string>> {
+): Promise<{ name: string; facts: BackendFacts; content: string }[]> {
+  const names = new Set(backends.filter((backend) => backend.facts === facts).map(({ name }) => name));
+  if (names.size === 0) return [];
   try {
-    const rows = await queryIn(kubectl, `deployment/${api}`, "api", usage);
-    const used = rows.filter(([name]) => backends.includes(name!));
-    return new Map(used.map(([name, count]) => [name!, `which still has ${resources} (${count})`]));
+    const rows = await queryIn(kubectl, `deployment/${api}`, "api", facts.usage);
+    return rows
+      .filter(([name]) => names.has(name!))
+      .map(([name, count]) => ({
+        name: name!,
+        facts,
+        content: `which still has ${facts.resources} (${count})`,
+      }));
   } catch (error) {
-    const reason = messageOf(error).split("\n")[0];
-    return new Map(backends.map((name) => [name, `and ${api} cannot count its ${resources} (${reason})`]));
+    const content = `and ${api} cannot count its ${facts.resources} (${messageOf(error).split("\n")[0]})`;
+    return [...names].map((name) => ({ name, facts, content }));
   }
 }
 
 const deploymentIn = (objects: KubeObject[], name: string): KubeObject | undefined =>
   objects.find(({ kind, metadata }) => kind === "Deployment" && metadata.name === name);
 
-interface Source {
-  configMap?: { name: string };
-}
-
-/** Other ConfigMaps have a file of that name too: those of the Jobs, and of earlier updates. */
-function mountedFile(objects: KubeObject[], deployment: string, file: string): string | undefined {
-  const volumes: (Source & { projected?: { sources: Source[] } })[] =
-    deploymentIn(objects, deployment)?.spec.template.spec.volumes ?? [];
-  const mounted = volumes
-    .flatMap((volume) => volume.projected?.sources ?? volume)
-    .map(({ configMap }) => configMap?.name);
-  return objects.find(
-    ({ kind, metadata, data }) => kind === "ConfigMap" && mounted.includes(metadata.name) && data?.[file],
-  )?.data[file];
-}
-
-function enabledBackends(
-  objects: KubeObject[],
-  deployment: string,
-  { file, lists }: BackendFacts,
-): EnabledBackend[] {
-  const { groups } = parseIni(mountedFile(objects, deployment, file) ?? "");
-  const optionsOf = (group: string): EnabledBackend["options"] =>
-    Object.fromEntries(
-      [...(groups.find(({ name }) => name === group)?.options ?? [])].map(([option, values]) => [
-        option,
-        values.at(-1),
-      ]),
-    );
-  const entries = Object.entries(lists).flatMap(
-    ([group, option]) => optionsOf(group)[option]?.replaceAll(/\s/g, "").match(/[^,]+/g) ?? [],
+/** Other ConfigMaps have files of these names too: those of the Jobs, and of earlier updates. */
+function mountedFiles(objects: KubeObject[], deployment: string): MountedFiles {
+  const mounted = configMapsOf(deploymentIn(objects, deployment)?.spec.template.spec.volumes ?? []);
+  const maps = objects.filter(
+    ({ kind, metadata }) => kind === "ConfigMap" && mounted.includes(metadata.name),
   );
-  return entries.map((entry) => {
-    const [name = "", type] = entry.split(":");
-    return { name, type, options: optionsOf(name) };
-  });
+  return Object.assign({}, ...maps.map(({ data }) => data));
 }

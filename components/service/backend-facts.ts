@@ -1,24 +1,52 @@
-/** A list item NAME or NAME:TYPE, with the options of the group NAME. */
+import { parseIni } from "../../releases/catalogue/ini";
+
 export interface EnabledBackend {
   name: string;
   type?: string;
   options: Record<string, string | undefined>;
+  /** The backend that it belongs to. If that is removed too, only that is reported. */
+  partOf?: string;
 }
 
-/** How a service's resources depend on its backends, so that an update does not remove one that is in use. */
+/** File name -> text, of the ConfigMaps that a service's API mounts. */
+export type MountedFiles = Record<string, string | undefined>;
+
+/** How a service's resources depend on one kind of backend, so that an update does not remove one that is in use. */
 export interface BackendFacts {
   /** What the service calls one, such as `store`. */
   noun: string;
   /** The setting that declares them, under the service's key. */
   setting: string;
-  /** The API's configuration file. */
-  file: string;
-  /** Group -> the option that lists them. */
-  lists: Record<string, string>;
   /** What depends on them, in the plural. */
   resources: string;
-  /** Whether `next` serves the resources of `current`. */
-  succeeds: (current: EnabledBackend, next: EnabledBackend) => boolean;
+  enabled: (files: MountedFiles) => EnabledBackend[];
+  /** Whether `next` serves the resources of `current`. Default: it has the same name. */
+  succeeds?: (current: EnabledBackend, next: EnabledBackend) => boolean;
   /** SQL with a row for each backend in use: its name, and the number of its resources. */
   usage: string;
 }
+
+/**
+ * Reads list items NAME or NAME:TYPE, each with the options of the group NAME.
+ *
+ * @param lists group -> the option that lists them
+ */
+export const listedIn =
+  (file: string, lists: Record<string, string>): BackendFacts["enabled"] =>
+  (files) => {
+    const { groups } = parseIni(files[file] ?? "");
+    const optionsOf = (group: string): EnabledBackend["options"] =>
+      Object.fromEntries(
+        [...(groups.find(({ name }) => name === group)?.options ?? [])].map(([option, values]) => [
+          option,
+          values.at(-1),
+        ]),
+      );
+    const entries = Object.entries(lists).flatMap(
+      ([group, option]) => optionsOf(group)[option]?.replaceAll(/\s/g, "").match(/[^,]+/g) ?? [],
+    );
+    return entries.map((entry) => {
+      const [name = "", type] = entry.split(":");
+      return { name, type, options: optionsOf(name) };
+    });
+  };

@@ -28,7 +28,7 @@ export interface ServiceDefinition<Spec extends CloudSpec = CloudSpec> {
   settings: z.ZodType<ServiceSettings>;
   upstream: Upstream;
   backup?: BackupFacts<Spec>;
-  backends?: BackendFacts;
+  backends?: readonly BackendFacts[];
   /** Value of the label app.kubernetes.io/name -> node roles whose taints its DaemonSets tolerate. Default: all roles. */
   agentRoles?: Record<string, ("compute" | "network")[]>;
   /** The options that the service sets itself and that decide which option groups exist. */

@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 import { run } from "../../lib/run";
 import { objectStore } from "../../local/node/object-store";
 import { type Api, apiAs } from "../support/api";
-import { kubectl, namespace, pulumi, up } from "../support/cloud";
+import { eventually, kubectl, namespace, pulumi, up } from "../support/cloud";
 import { createVolume, untilStatus } from "../support/instances";
 import { blocksOf } from "../support/manual";
 import { type OwnStore, startOwnStore } from "../support/object-store";
@@ -76,7 +76,7 @@ test("An update that drops a store, a backend and a provider network stops, and 
 test("The annotation that the error suggests lets a preview pass", async (context) => {
   const [command] = /kubectl annotate .*/.exec((await pulumi(["preview"])).stdout)!;
   await run("sh", ["-c", command]);
-  context.after(() => run("sh", ["-c", command.replace(/=s3$/, "-")]));
+  context.after(() => run("sh", ["-c", command.replace(/='s3'$/, "-")]));
   const { code, stdout } = await pulumi(["preview"]);
   assert.equal(code, 0, stdout);
 });
@@ -88,4 +88,28 @@ test("Once its images are deleted, the store can be removed", async () => {
     (await api("image", "GET /v2/info/stores")).stores.map(({ id }) => id),
     ["file"],
   );
+});
+
+test("Cinder's share and backup driver stay while they are in use", async (context) => {
+  const volume = await createVolume(api);
+  context.after(() => api("block-storage", `DELETE /volumes/${volume}`));
+  const { backup } = await api("block-storage", "POST /backups", { backup: { volume_id: volume } });
+  await untilStatus(api, "block-storage", `/backups/${backup.id}`, "available");
+  const cinder = {
+    backends: { files: { type: "nfs", shares: ["192.0.2.9:/volumes"] } },
+    backup: { type: "none" },
+  };
+  const refused = await pulumi(["preview"], { "genestack:cinder": cinder });
+  assert.notEqual(refused.code, 0);
+  assert.match(refused.stdout, /cinder's NFS share files:\/volumes, which still has volumes \(\d+\)/);
+  assert.match(refused.stdout, /cinder's backup driver \S+PosixBackupDriver, which still has backups \(1\)/);
+
+  await api("block-storage", `DELETE /backups/${backup.id}`);
+  await eventually(
+    "the backup's deletion",
+    120,
+    async () => (await api("block-storage", "GET /backups")).backups.length === 0,
+  );
+  const { code, stdout } = await pulumi(["preview"], { "genestack:cinder": { backup: cinder.backup } });
+  assert.equal(code, 0, stdout);
 });

@@ -2,7 +2,6 @@ import { createHash } from "node:crypto";
 import { z } from "zod";
 import { anySize } from "../../../lib/quantities";
 import { labels, objectName } from "../../chart/name-settings";
-import type { BackendFacts } from "../../service/backend-facts";
 import { environmentName, type Configuration, type Groups } from "../../service/configuration";
 import { PROGRAMS } from "../../service/program";
 import { type Access, ceph, cephPool } from "../../service/storage";
@@ -84,20 +83,6 @@ export function backend(name: string, chosen: VolumeBackend): Backend {
 /** The options of each backend's group. */
 export const backendGroups = (backends: Record<string, VolumeBackend>): Groups =>
   Object.fromEntries(Object.entries(backends).map(([name, chosen]) => [name, backend(name, chosen).options]));
-
-export const backendFacts: BackendFacts = {
-  noun: "backend",
-  setting: "backends",
-  file: "cinder.conf",
-  lists: { DEFAULT: "enabled_backends" },
-  resources: "volumes",
-  succeeds: (current, next) =>
-    current.name === next.name &&
-    ["rbd_pool", "volume_group"].every((name) => current.options[name] === next.options[name]),
-  // A volume's host is HOST@BACKEND#POOL. Cached images are volumes too, but belong to no user.
-  usage: `SELECT SUBSTRING_INDEX(SUBSTRING_INDEX(host, '#', 1), '@', -1), COUNT(*) FROM volumes
-    WHERE deleted = 0 AND id NOT IN (SELECT volume_id FROM image_volume_cache_entries) GROUP BY 1`,
-};
 
 /** Backends that a configuration enables and `backends` does not have: no pod would serve them. */
 export function undeclaredBackends(

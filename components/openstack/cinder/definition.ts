@@ -1,5 +1,5 @@
 import type { ServiceDefinition } from "../../service/definition";
-import { backendFacts } from "./backends";
+import { backendFacts } from "./backend-facts";
 import { imageNeeds, nodeNeeds, secretNeeds } from "./needs";
 import {
   backendOptions,

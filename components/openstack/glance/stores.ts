@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { isCidr } from "../../../lib/cidr";
 import { objectName } from "../../chart/name-settings";
-import type { BackendFacts } from "../../service/backend-facts";
+import { type BackendFacts, listedIn } from "../../service/backend-facts";
 import { type CephSettings, cephStorageName, poolFor } from "../../service/ceph-settings";
 import { environmentName, type Groups } from "../../service/configuration";
 import { type Access, ceph, cephPool, s3, s3Bucket } from "../../service/storage";
@@ -113,9 +113,8 @@ const locationOptions = [
 export const storeFacts: BackendFacts = {
   noun: "store",
   setting: "stores",
-  file: "glance-api.conf",
-  lists: { DEFAULT: "enabled_backends" },
   resources: "images",
+  enabled: listedIn("glance-api.conf", { DEFAULT: "enabled_backends" }),
   // An image's location is a full URL, by which Glance also finds a renamed store: update_store_in_locations.
   succeeds: (current, next) =>
     current.type === next.type &&

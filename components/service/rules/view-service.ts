@@ -1,6 +1,6 @@
 import { isIni, parseIni } from "../../../releases/catalogue/ini";
 import type { KubeObject } from "../../chart";
-import { podSpec } from "../../chart/object";
+import { configMapsOf, podSpec } from "../../chart/object";
 import { onlyWaits } from "../await-connections";
 import type { ContainerView, EnvironmentValue, ServiceView } from "./cloud-view";
 
@@ -36,11 +36,7 @@ function containersOf(
   if (!spec?.containers) return [];
   const filesOf = (mounts: any[] = []) => {
     const mounted = (spec.volumes ?? []).filter(({ name }: any) => mounts.some((one) => one.name === name));
-    const maps = mounted.flatMap(({ configMap, projected }: any) => [
-      configMap?.name,
-      ...(projected?.sources ?? []).map((source: any) => source.configMap?.name),
-    ]);
-    return maps.flatMap((map: string) => Object.keys(contents.get(map) ?? {}).filter(isIni));
+    return configMapsOf(mounted).flatMap((map) => Object.keys(contents.get(map) ?? {}).filter(isIni));
   };
   const view = (container: any, replicas?: number): ContainerView => ({
     pod: `${object.kind} ${object.metadata.name}`,

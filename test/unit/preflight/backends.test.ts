@@ -1,13 +1,15 @@
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import { backendFacts } from "../../../components/openstack/cinder/backends";
-import { storeFacts } from "../../../components/openstack/glance/stores";
+import { cinder } from "../../../components/openstack/cinder/definition";
+import { glance } from "../../../components/openstack/glance/definition";
 import { neutron } from "../../../components/openstack/neutron/definition";
 import { backendFindings } from "../../../components/preflight/backends";
 import { renderIni } from "../../../components/service/configuration";
 import { goldenObjects } from "../../support/golden";
 
-const facts = { cinder: backendFacts, glance: storeFacts, neutron: neutron.backends };
+const facts = { cinder: cinder.backends, glance: glance.backends, neutron: neutron.backends };
+const files = { cinder: "cinder.conf", glance: "glance-api.conf", neutron: "ml2_conf.ini" };
 
 /** An API with these backends, beside a Job's copy of the file that has none. */
 function objectsWith(service: string, backends: Record<string, any>, annotations = {}): any[] {
@@ -18,8 +20,8 @@ function objectsWith(service: string, backends: Record<string, any>, annotations
   });
   const volumes = [{ emptyDir: {} }, { projected: { sources: [{ configMap: { name: "api" } }] } }];
   return [
-    { kind: "ConfigMap", metadata: { name: "jobs" }, data: { [facts[service].file]: "[DEFAULT]\n" } },
-    { kind: "ConfigMap", metadata: { name: "api" }, data: { [facts[service].file]: text } },
+    { kind: "ConfigMap", metadata: { name: "jobs" }, data: { [files[service]]: "[DEFAULT]\n" } },
+    { kind: "ConfigMap", metadata: { name: "api" }, data: { [files[service]]: text } },
     {
       kind: "Deployment",
       metadata: { name: `${service}-api`, annotations },
@@ -43,6 +45,10 @@ async function refused(service: string, before: object, after: object, usage?: s
   return found.map(({ what }) => /(?:backend|store) (\S+),/.exec(what)![1]);
 }
 
+/** The value of the annotation, as a shell passes it to kubectl. */
+const suggested = (remedy: string) =>
+  execFileSync("sh", ["-c", `printf %s ${remedy.split("abandon=")[1]}`], { encoding: "utf8" });
+
 const fast = { rbd_pool: "fast" };
 const slow = { volume_group: "slow" };
 
@@ -56,6 +62,67 @@ test("a Cinder backend with volumes keeps its name and its pool", async () => {
     "fast",
     "slow",
   ]);
+});
+
+/** A Cinder API with NFS backends, given their shares. */
+function withShares(backends: Record<string, string[]>, annotations = {}): any[] {
+  const groups = Object.keys(backends).map((name) => [
+    name,
+    { nfs_shares_config: `/etc/cinder/${name}.shares` },
+  ]);
+  const objects = objectsWith("cinder", Object.fromEntries(groups), annotations);
+  for (const [name, shares] of Object.entries(backends))
+    objects[1].data[`${name}.shares`] = `${shares.join("\n")}\n`;
+  return objects;
+}
+
+test("an NFS share with volumes stays in its backend, under the same name", async () => {
+  const running = withShares({ nas: ["10.0.0.9:/a", "10.0.0.9:/empty"] });
+  const after = async (backends: Record<string, string[]>) =>
+    (await findings("cinder", running, withShares(backends), "nas\t2\n10.0.0.9:/a\t2\n")).map(
+      ({ what }) => what,
+    );
+  const lost = (what: string) => [
+    `the update removes or replaces cinder's ${what}, which still has volumes (2)`,
+  ];
+  assert.deepEqual(await after({ nas: ["10.0.0.9:/new", "10.0.0.9:/a"] }), []);
+  assert.deepEqual(await after({ nas: ["nas.example.org:/a"] }), lost("NFS share 10.0.0.9:/a"));
+  assert.deepEqual(
+    await after({ nas: ["10.0.0.9:/empty"], other: ["10.0.0.9:/a"] }),
+    lost("NFS share 10.0.0.9:/a"),
+  );
+  assert.deepEqual(await after({}), lost("backend nas"));
+});
+
+test("one annotation abandons a backend with its shares, and a share of another backend", async () => {
+  const before = { old: ["old:/a"], nas: ["[fd00::9]:/it's;$(here)", "nas:/b"] };
+  const next = withShares({ nas: ["nas:/b"] });
+  const remedies = (await findings("cinder", withShares(before), next)).map(({ remedy }) =>
+    suggested(remedy),
+  );
+  assert.deepEqual(remedies, Array(2).fill(`old,${before.nas[0]}`));
+  assert.deepEqual(
+    await findings("cinder", withShares(before, { "genestack.io/abandon": remedies[0] }), next),
+    [],
+  );
+});
+
+test("Cinder's backup driver stays while it has backups", async () => {
+  const withOptions = (DEFAULT: Record<string, string>) => {
+    const objects = objectsWith("cinder", {});
+    objects[1].data["cinder.conf"] = renderIni({ DEFAULT });
+    return objects;
+  };
+  const running = withOptions({ backup_driver: "ceph.Driver", backup_ceph_pool: "old" });
+  const after = async (options: Record<string, string>, usage = "None\t1\nceph.Driver\t3\n") =>
+    (await findings("cinder", running, withOptions(options), usage)).map(({ what }) => what);
+  const lost = [
+    "the update removes or replaces cinder's backup driver ceph.Driver, which still has backups (3)",
+  ];
+  assert.deepEqual(await after({ backup_driver: "ceph.Driver", backup_ceph_pool: "new" }), []);
+  assert.deepEqual(await after({ backup_driver: "s3.Driver" }), lost);
+  assert.deepEqual(await after({}), lost);
+  assert.deepEqual(await after({}, "posix.Driver\t3\n"), []);
 });
 
 test("a Glance store with images may be renamed, but not replaced", async () => {
@@ -100,13 +167,20 @@ test("the annotation that the error suggests lets the update pass", async () => 
   const [{ what, remedy }, ...others] = await withAnnotation("fast");
   assert.match(what, /backend slow, and cinder-api cannot count its volumes \(no pod is running\)$/);
   assert.deepEqual(others, []);
-  assert.deepEqual(await withAnnotation(remedy.split(`${key}=`)[1]!), []);
+  assert.deepEqual(await withAnnotation(suggested(remedy)), []);
 });
 
 test("the backends of aio are found in its rendered objects", async () => {
   const aio = goldenObjects("aio");
-  for (const service of Object.keys(facts)) {
-    assert.deepEqual(await findings(service, aio, aio), []);
-    assert.equal((await findings(service, aio, objectsWith(service, {}))).length, 1);
-  }
+  const removed = async (service: string, rendered: any[]) =>
+    (await findings(service, aio, rendered)).map(({ what }) => /'s (.*?),/.exec(what)![1]);
+  for (const service of Object.keys(facts)) assert.deepEqual(await removed(service, aio), []);
+  assert.deepEqual(await removed("glance", []), ["store file"]);
+  assert.deepEqual(await removed("neutron", []), ["provider network physnet1"]);
+  const backups = "backup driver cinder.backup.drivers.posix.PosixBackupDriver";
+  assert.deepEqual(await removed("cinder", []), ["backend files", backups]);
+  assert.deepEqual(await removed("cinder", withShares({ files: ["nas:/a"] })), [
+    "NFS share files:/volumes",
+    backups,
+  ]);
 });
