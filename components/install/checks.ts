@@ -3,7 +3,7 @@ import { UserError } from "../../lib/error";
 import { kubectlWith } from "../../lib/kubectl";
 import type { Spec } from "../../settings/footprints";
 import { installedServices } from "../../settings/services";
-import { allRendered } from "../chart";
+import { allRendered, type KubeObject } from "../chart";
 import type { Target } from "../cluster/bind";
 import { awaitDependencies } from "../cluster/dependencies";
 import { checkServices } from "../openstack";
@@ -25,7 +25,8 @@ export async function checkUpdate(
   declared: Promise<Declared>,
   opts: pulumi.ComponentResourceOptions,
 ): Promise<Cluster | undefined> {
-  const [cluster] = await Promise.all([checkCluster(name, spec, target, opts), checkCharts(spec, declared)]);
+  const rendered = checkCharts(spec, declared);
+  const [cluster] = await Promise.all([checkCluster(name, spec, target, rendered, opts), rendered]);
   if (cluster) await checkBackends(spec, await target, await declared);
   return cluster;
 }
@@ -35,19 +36,24 @@ async function checkCluster(
   name: string,
   spec: Spec,
   target: Promise<Target>,
+  rendered: Promise<KubeObject[]>,
   opts: pulumi.ComponentResourceOptions,
 ): Promise<Cluster | undefined> {
   const [{ flags }, isPrepared] = await Promise.all([target, awaitDependencies(name, opts)]);
-  return preflight(spec, flags, isPrepared);
+  return preflight(spec, flags, isPrepared, rendered);
 }
 
-/** Waits until all charts are rendered and patched, and checks the rules across services. */
-async function checkCharts({ settings: { region } }: Spec, declared: Promise<Declared>): Promise<void> {
+/** Waits until all charts are rendered and patched, and checks the rules across services. Returns the services' objects. */
+async function checkCharts(
+  { settings: { region } }: Spec,
+  declared: Promise<Declared>,
+): Promise<KubeObject[]> {
   const { database, queue, cache, services } = await declared;
   const { keystone } = services;
   await allRendered(() =>
     checkServices({ region, database, queue, cache, keystone, services: Object.values(services) }),
   );
+  return Object.values(services).flatMap(({ objects }) => objects!);
 }
 
 async function checkBackends({ settings }: Spec, { flags }: Target, { services }: Declared): Promise<void> {

@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { UserError } from "../../lib/error";
 import { kubectlWith, NoCluster } from "../../lib/kubectl";
 import type { Spec } from "../../settings/footprints";
+import type { KubeObject } from "../chart";
 import { type Cluster, readCluster } from "./cluster";
 import { type Finding, textOf } from "./finding";
 import { imageFindings } from "./images";
@@ -27,12 +28,14 @@ const plainTextWarning =
  *
  * @param flags select kubectl's cluster; undefined where the preview does not know it yet
  * @param isPrepared false while resources that the cloud depends on may not exist yet
+ * @param rendered the services' objects
  * @returns the cluster, if there is one
  */
 export async function preflight(
   chosen: Spec,
   flags: string[] | undefined,
   isPrepared: boolean,
+  rendered: Promise<KubeObject[]>,
 ): Promise<Cluster | undefined> {
   for (const warning of releaseWarnings(chosen.settings)) void pulumi.log.warn(warning);
   if (chosen.settings.footprint === "base" && !chosen.settings.internalTls)
@@ -43,7 +46,9 @@ export async function preflight(
     const unwatched = await unwatchedWarnings(chosen.settings, kubectlWith(flags));
     for (const warning of [...unwatched, ...lostNodeWarnings(cluster.nodes)]) void pulumi.log.warn(warning);
   }
-  const findings = await (cluster ? findingsOn(cluster, chosen) : imageFindings(chosen.settings));
+  const findings = await (cluster
+    ? findingsOn(cluster, chosen, await rendered)
+    : imageFindings(chosen.settings));
   const blocks = ({ blocks }: Finding) =>
     blocks === "every update" || (isPrepared && blocks === (isFirst ? "a first update" : "a later update"));
   const blocking = findings.filter(blocks);

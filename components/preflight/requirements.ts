@@ -1,5 +1,5 @@
 import type { Spec } from "../../settings/footprints";
-import { DEFAULT_KUBE_VERSION } from "../chart/object";
+import { DEFAULT_KUBE_VERSION, type KubeObject } from "../chart/object";
 import { checkBackups } from "./backups";
 import type { Cluster } from "./cluster";
 import { checkDomain } from "./domain";
@@ -16,15 +16,23 @@ import { checkTables, checkUpgradePaths } from "./tables";
 
 /* `genestack check` uses this file, so it must not import the Pulumi SDK, which is slow to load. */
 
-/** All that the cluster lacks for a cloud with these settings. */
-export async function findingsOn(cluster: Cluster, chosen: Spec): Promise<Finding[]> {
+/**
+ * All that the cluster lacks for a cloud with these settings.
+ *
+ * @param rendered the services' objects, if the caller has them
+ */
+export async function findingsOn(
+  cluster: Cluster,
+  chosen: Spec,
+  rendered?: KubeObject[],
+): Promise<Finding[]> {
   const { settings } = chosen;
   return [
     ...checkVersion(cluster.version),
     ...(cluster.mayManage ? [] : [unprivileged]),
     ...checkStorage(cluster, chosen),
     ...checkBackups(cluster, settings),
-    ...checkSecrets(cluster.secrets, chosen),
+    ...checkSecrets(cluster, chosen, rendered),
     ...(cluster.ceph ?? []),
     ...checkTables(cluster.migrations, settings),
     ...checkUpgradePaths(cluster.migrations, settings),

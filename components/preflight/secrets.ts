@@ -2,26 +2,33 @@ import type { Kubectl } from "../../lib/kubectl";
 import { type Spec, specOf } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
 import { installedServices } from "../../settings/services";
+import { objectName } from "../chart/name-settings";
+import { type KubeObject, podSpec } from "../chart/object";
+import type { ServiceDefinition } from "../service/definition";
 import type { SecretNeed } from "../service/needs";
 import type { Finding } from "./finding";
 import { items } from "./read";
+import { type SecretReference, secretReferences } from "./secret-references";
 
 type Problem = Omit<Finding, "blocks">;
 
 /** Key -> why its value is no valid OpenStack option. The values themselves are not kept. */
 type SecretKeys = Map<string, Problem | undefined>;
 
-/** The existing Secrets that the settings name. */
+/** The existing Secrets that the settings and the services' patches name. */
 export type Secrets = Map<string, SecretKeys>;
 
 export async function readSecrets(settings: Settings, kubectl: Kubectl): Promise<Secrets> {
   const { target } = settings.backup;
-  const needs = installedServices(settings).flatMap(
-    (service) => service.secretNeeds?.(specOf(settings)) ?? [],
-  );
+  const needs = installedServices(settings).flatMap((service) => [
+    ...(service.secretNeeds?.(specOf(settings)) ?? []),
+    ...patchNeeds(service, settings),
+  ]);
   const names = new Set([...needs, ...(target?.type === "s3" ? [target] : [])].map(({ secret }) => secret));
+  // No Secret has an invalid name, and a selector could not hold one.
+  const valid = [...names].filter((name) => objectName.safeParse(name).success);
   const found = await Promise.all(
-    [...names].map((name) =>
+    valid.map((name) =>
       items(kubectl, "secrets", "--namespace=openstack", `--field-selector=metadata.name=${name}`),
     ),
   );
@@ -46,15 +53,51 @@ function optionProblem(value: string): Problem | undefined {
 /**
  * Without its Secret, a new pod does not start, and most workers have lost their old pod by then. A first update only warns: it
  * creates the Secrets' namespace, and interrupts nothing.
+ *
+ * @param rendered the services' objects. Without them, a Secret or key that a patch replaces is reported too.
  */
-export function checkSecrets(secrets: Secrets, spec: Spec): Finding[] {
-  return installedServices(spec.settings).flatMap(({ name, secretNeeds }) => {
-    // Such a patch may supply the credentials in another way.
-    const isPatched = /\b(env|volumes)\b/.test(JSON.stringify(spec.settings[name].patches ?? []));
-    return (secretNeeds?.(spec) ?? [])
-      .flatMap((need) => problemsOf(need, secrets.get(need.secret)))
-      .map((problem): Finding => ({ ...problem, blocks: isPatched ? "nothing" : "a later update" }));
+export function checkSecrets(
+  { secrets, jobs = [] }: { secrets: Secrets; jobs?: KubeObject[] },
+  spec: Spec,
+  rendered?: KubeObject[],
+): Finding[] {
+  const services = installedServices(spec.settings);
+  const deployed = new Set(jobs.map(({ metadata }) => metadata.labels?.["app.kubernetes.io/name"]));
+  // A patch may name a Secret that this update creates with its service.
+  const mayBeCreated = ({ secret }: SecretNeed): boolean =>
+    services.some(({ name }) => !deployed.has(name) && secret.startsWith(`${name}-`));
+  const references = rendered && secretReferences(rendered.map(podSpec));
+  const problems = services
+    .flatMap((service) => [
+      ...declaredNeeds(service, spec, secrets),
+      ...patchNeeds(service, spec.settings).filter((need) => !mayBeCreated(need)),
+    ])
+    .flatMap((need) => (references ? stillNeeded(need, references) : need))
+    .flatMap((need) => problemsOf(need, secrets.get(need.secret)));
+  // Several patches may name the same Secret.
+  const distinct = new Map(problems.map((problem) => [problem.what, problem]));
+  return [...distinct.values()].map((problem) => ({ ...problem, blocks: "a later update" }));
+}
+
+/** An option may point to another file of a mounted Secret, which then needs no particular key. */
+function declaredNeeds(service: ServiceDefinition<Spec>, spec: Spec, secrets: Secrets): SecretNeed[] {
+  const { config, unchecked } = spec.settings[service.name];
+  const options = JSON.stringify([config, unchecked]);
+  return (service.secretNeeds?.(spec) ?? []).map((need) => {
+    const present = [...(secrets.get(need.secret)?.keys() ?? [])];
+    const isRedirected = !need.areOptions && present.some((key) => options.includes(`/${key}"`));
+    return isRedirected ? { ...need, keys: [] } : need;
   });
+}
+
+const patchNeeds = ({ name }: ServiceDefinition<Spec>, settings: Settings): SecretNeed[] =>
+  secretReferences(settings[name].patches).map((reference) => ({ ...reference, setting: `${name}.patches` }));
+
+/** What is left of a need after the patches. */
+function stillNeeded(need: SecretNeed, references: SecretReference[]): SecretNeed[] {
+  const uses = references.filter(({ secret }) => secret === need.secret);
+  const isUsed = (key: string): boolean => uses.some(({ keys }) => keys.length === 0 || keys.includes(key));
+  return uses.length > 0 ? [{ ...need, keys: need.keys.filter(isUsed) }] : [];
 }
 
 function problemsOf(need: SecretNeed, present?: SecretKeys): Problem[] {

@@ -1,8 +1,10 @@
 // @needs cloud
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { parse } from "yaml";
 import { attempt } from "../../lib/run";
 import { kubectl, namespace, pulumi } from "../support/cloud";
+import { blocksOf } from "../support/manual";
 import { configure, inProject, skipCheckpoints } from "../support/operator";
 
 const secret = "missing-secret-test";
@@ -45,4 +47,27 @@ test("genestack check names each key that is missing or unusable", async () => {
   ]);
   await setKeys({ accessKey: "a", secretKey: "b" });
   assert.deepEqual(await findings(), []);
+});
+
+test("The manual's patch for a secret option stops a preview until its Secret exists", async (context) => {
+  const { code: example } = blocksOf("docs/settings.md").find(({ code }) => code.includes("secretKeyRef"))!;
+  const preview = () => pulumi(["preview"], parse(example));
+  const refused = await preview();
+  assert.notEqual(refused.code, 0);
+  assert.match(
+    refused.stdout,
+    /barbican\.patches needs the Secret openstack\/vault, which does not exist/,
+  );
+  await kubectl(
+    "create",
+    "secret",
+    "generic",
+    "vault",
+    "-n",
+    namespace,
+    "--from-literal=secretId=test",
+  );
+  context.after(() => kubectl("delete", "secret", "vault", "-n", namespace));
+  const { code, stdout } = await preview();
+  assert.equal(code, 0, stdout);
 });

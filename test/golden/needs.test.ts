@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { podSpec } from "../../components/chart/object";
+import { checkSecrets } from "../../components/preflight/secrets";
 import { specOf } from "../../settings/footprints";
 import { cloudSettings } from "../../settings/read";
 import { services } from "../../settings/services";
@@ -47,6 +48,9 @@ test("The declared Secrets are those that the pods mount or read", async () => {
         .flatMap(({ secret, keys }) => keys.map((key) => `${secret}/${key}`)),
     ),
   );
+  // Without patches, the rendered objects must excuse no Secret and no key.
+  for (const secrets of [new Map(), new Map(needs.map(({ secret }) => [secret, new Map()]))])
+    assert.deepEqual(checkSecrets({ secrets }, spec, objects), checkSecrets({ secrets }, spec));
 });
 
 test("The declared shared volumes are the ReadWriteMany claims", async () => {

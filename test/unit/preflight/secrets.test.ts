@@ -33,16 +33,23 @@ const complete = {
 };
 
 /** The findings on a cluster whose Secrets differ from the complete ones. */
-async function findings(changed: Record<string, object | undefined>, settings?: object) {
+async function findings(
+  changed: Record<string, object | undefined>,
+  settings?: object,
+  rendered?: any[],
+  deployed = ["nova"],
+) {
   const secrets = { ...complete, ...changed };
   const kubectl = async (...args: string[]) => {
     const [, name] = /metadata\.name=(\S+)/.exec(args.join(" "))!;
+    assert.doesNotMatch(name, /[,=]/, "kubectl refuses that selector");
     const data = Object.entries<string>(secrets[name] ?? {}).map(([key, value]) => [key, btoa(value)]);
     const secret = { metadata: { name }, data: data.length > 0 ? Object.fromEntries(data) : undefined };
     return JSON.stringify({ items: secrets[name] ? [secret] : [] });
   };
   const spec = specWith(settings);
-  return checkSecrets(await readSecrets(spec.settings, kubectl), spec);
+  const jobs: any[] = deployed.map((name) => ({ metadata: { labels: { "app.kubernetes.io/name": name } } }));
+  return checkSecrets({ secrets: await readSecrets(spec.settings, kubectl), jobs }, spec, rendered);
 }
 
 test("each missing Secret stops the update of a running cloud", async () => {
@@ -89,15 +96,93 @@ test("services that are not installed need no Secret", async () => {
   assert.deepEqual(await findings({ "site-images": undefined }, { services: ["keystone"] }), []);
 });
 
-test("only a patch of variables or volumes can replace a Secret", async () => {
-  const blocks = async (patch: object) => {
-    const glance = { ...userSecrets.glance, patches: [{ target: { kind: "Deployment" }, patch }] };
-    return (await findings({ "site-images": undefined }, { glance })).map(({ blocks }) => blocks);
+const whatOf = async (...args: Parameters<typeof findings>) =>
+  (await findings(...args)).map(({ what }) => what);
+const variable = (name: string, secret: string, key: string, optional?: boolean) => ({
+  name,
+  valueFrom: { secretKeyRef: { name: secret, key, optional } },
+});
+const podWith = (container: object, volumes: object[] = []) => ({
+  apiVersion: "apps/v1",
+  kind: "Deployment",
+  spec: { template: { spec: { containers: [{ name: "api", ...container }], volumes } } },
+});
+const novaPatches = (...patches: object[]) => ({
+  nova: { patches: JSON.parse(JSON.stringify(patches)).map((patch) => ({ target: {}, patch })) },
+});
+
+test("a Secret or key that a patch replaced is not needed, and the others still are", async () => {
+  const secrets = {
+    "site-images": { AWS_ACCESS_KEY_ID: "a" },
+    "site-glance": { userKey: file },
+    "site-swift": undefined,
   };
-  assert.deepEqual(await blocks([{ op: "remove", path: "/spec/template/spec/containers/0/env/9" }]), [
-    "nothing",
+  const env = [variable("A", "site-images", "AWS_ACCESS_KEY_ID"), variable("B", "site-images", "secretKey")];
+  const mount = (items?: object[]) => [{ name: "ceph", secret: { secretName: "site-glance", items } }];
+  const secretKey = "genestack:glance.stores.s3 needs the key secretKey in the Secret openstack/site-images";
+  assert.deepEqual(
+    await whatOf(secrets, {}, [podWith({ env }, mount([{ key: "userKey", path: "keyring" }]))]),
+    [secretKey],
+  );
+  assert.deepEqual(await whatOf(secrets, {}, [podWith({ env }, mount())]), [
+    secretKey,
+    "genestack:glance.stores.rbd needs the key keyring in the Secret openstack/site-glance",
   ]);
-  assert.deepEqual(await blocks({ spec: { template: { spec: { priorityClassName: "high" } } } }), [
-    "a later update",
-  ]);
+});
+
+test("a mounted Secret needs no particular key if an option points to another file in it", async () => {
+  const config = { "glance-api.conf": { swift: { swift_store_config_file: "/etc/swift-swift/mine.conf" } } };
+  const settings = { glance: { ...userSecrets.glance, config } };
+  assert.deepEqual(await whatOf({ "site-swift": { "mine.conf": file } }, settings), []);
+  assert.match(
+    (await whatOf({ "site-swift": { "other.conf": file } }, settings)).join(),
+    /needs the key swift-store/,
+  );
+});
+
+test("a Secret that a patch names is needed, in each form that a pod can name one", async () => {
+  const add = (path: string, value: object) => [{ op: "add", path: `/spec/template/spec/${path}`, value }];
+  const forms = [
+    podWith({ env: [variable("A", "vault", "token")] }),
+    podWith({ envFrom: [{ secretRef: { name: "vault" } }] }),
+    podWith({}, [{ name: "a", secret: { secretName: "vault" } }]),
+    podWith({}, [{ name: "a", projected: { sources: [{ secret: { name: "vault" } }] } }]),
+    add("containers/0/env/-", variable("A", "vault", "token")),
+    add("containers/0/env/0/valueFrom", { secretKeyRef: { name: "vault", key: "token" } }),
+  ];
+  const missing = ["genestack:nova.patches needs the Secret openstack/vault, which does not exist"];
+  for (const patch of forms) {
+    assert.deepEqual(await whatOf({}, novaPatches(patch)), missing);
+    assert.deepEqual(await whatOf({ vault: { token: "a" } }, novaPatches(patch)), []);
+  }
+  assert.deepEqual(await whatOf({}, novaPatches(...forms)), missing);
+  assert.deepEqual(
+    await whatOf({}, novaPatches(podWith({ env: [variable("A", "vault", "token", true)] }))),
+    [],
+  );
+  assert.match(
+    (await whatOf({}, novaPatches(podWith({ env: [variable("A", "a,b", "c")] })))).join(),
+    /a,b, which does not/,
+  );
+});
+
+test("a patch's keys must exist, and only values of OpenStack options must suit oslo.config", async () => {
+  const env = [
+    variable("OS_VAULT__ROOT_TOKEN_ID", "vault", "token"),
+    variable("OS_PASSWORD", "vault", "free"),
+  ];
+  const volumes = [{ name: "a", secret: { secretName: "vault", items: [{ key: "ca.crt", path: "ca" }] } }];
+  assert.deepEqual(
+    await whatOf({ vault: { token: file, free: file } }, novaPatches(podWith({ env }, volumes))),
+    [
+      "the key token of the Secret openstack/vault ends in a line break",
+      "genestack:nova.patches needs the key ca.crt in the Secret openstack/vault",
+    ],
+  );
+});
+
+test("a patch may name a Secret of a service that the same update adds", async () => {
+  const settings = novaPatches(podWith({ env: [variable("A", "blazar-keystone", "password")] }));
+  assert.deepEqual(await whatOf({}, settings), []);
+  assert.equal((await whatOf({}, settings, undefined, ["nova", "blazar"])).length, 1);
 });
