@@ -57,11 +57,11 @@ export const drain = command("Drain", drainPlan);
 export const undrain = command("Undrain", undrainPlan);
 export const remove = command("Remove", removePlan);
 
-function planText(node: string, { steps }: Plan): string {
+function planText(node: string, { steps, warnings }: Plan): string {
   const lines = steps.map(({ title, details = [] }, index) =>
     [`${index + 1}. ${title}`, ...details].join("\n   "),
   );
-  return [`Plan for ${node}:`, ...lines].join("\n");
+  return [`Plan for ${node}:`, ...lines, ...warnings.map((warning) => `warning: ${warning}`)].join("\n");
 }
 
 async function confirmed(verb: string, node: string): Promise<boolean> {

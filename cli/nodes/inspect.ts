@@ -3,7 +3,7 @@ import { UserError } from "../../lib/error";
 import { didYouMean } from "../../lib/nearest";
 import { list } from "../kubectl";
 import { gatewayPorts, isGateway } from "./gateways";
-import { agentPods, isReady, outdated } from "./kubernetes";
+import { agentPods, isReady, lvmBackends, outdated } from "./kubernetes";
 import { planLabels } from "./labels";
 import type { Host, OpenStack } from "./openstack";
 
@@ -15,6 +15,7 @@ export interface NodeState extends Host {
   /** The ports that it serves. Undefined unless it is a running gateway chassis. */
   gatewayPorts?: string[];
   outdatedPods: KubeObject[];
+  lvmBackends: string[];
   /** Undefined if its Node was deleted. */
   labels?: ReturnType<typeof planLabels>;
 }
@@ -35,6 +36,7 @@ export async function inspect(name: string, openstack: OpenStack): Promise<NodeS
     isReady: isRunning,
     gatewayPorts: isRunning && isGateway(pods) ? await gatewayPorts(name) : undefined,
     outdatedPods: isRunning ? (await outdated(pods)).map((daemonSet) => pods[daemonSet]!) : [],
+    lvmBackends: await lvmBackends(name),
     labels: node && planLabels(await list("daemonsets,deployments,statefulsets"), node.metadata.labels ?? {}),
   };
 }

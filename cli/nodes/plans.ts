@@ -15,12 +15,14 @@ export interface Plan {
   steps: Step[];
   /** With any of these, nothing is changed. */
   blockers: string[];
+  /** What the steps do not move. */
+  warnings: string[];
 }
 
 export type Planner = (node: NodeState, openstack: OpenStack) => Plan;
 
 export const drainPlan: Planner = (node, openstack) =>
-  join(instancePlan(node, openstack), gatewayPlan(node), podPlan(node, openstack), {
+  join(instancePlan(node, openstack), gatewayPlan(node), podPlan(node, openstack), volumePlan(node), {
     steps: [
       {
         title: `Verify that the node is empty${node.isReady ? ", and that its agents are up" : ""}`,
@@ -46,6 +48,7 @@ export const undrainPlan: Planner = (node, openstack) => {
   return {
     steps,
     blockers: node.isReady ? [] : [`the node is not ready; see \`kubectl describe node ${name}\``],
+    warnings: [],
   };
 };
 
@@ -76,7 +79,10 @@ export const removePlan: Planner = (node, openstack) => {
         ]
       : [];
   if (node.service) blockers.push(...node.staleMigrations.map(describeStale));
-  return join(instancePlan(node, openstack), networkStays ? {} : gatewayPlan(node), { steps, blockers });
+  return join(instancePlan(node, openstack), networkStays ? {} : gatewayPlan(node), volumePlan(node), {
+    steps,
+    blockers,
+  });
 };
 
 const describeStale = ({ id, instance, status }: Host["staleMigrations"][number]): string =>
@@ -85,6 +91,7 @@ const describeStale = ({ id, instance, status }: Host["staleMigrations"][number]
 const join = (...plans: Partial<Plan>[]): Plan => ({
   steps: plans.flatMap(({ steps = [] }) => steps),
   blockers: plans.flatMap(({ blockers = [] }) => blockers),
+  warnings: plans.flatMap(({ warnings = [] }) => warnings),
 });
 
 /** Users choose the names, so they are quoted and their control characters escaped. */
@@ -117,6 +124,14 @@ function gatewayPlan({ name, gatewayPorts, hasOtherGateway }: NodeState): Partia
     blockers: hasOtherGateway ? [] : details.map((port) => `${port}: no other gateway node is up`),
   };
 }
+
+const volumePlan = ({ lvmBackends }: NodeState): Partial<Plan> => ({
+  warnings: lvmBackends.map(
+    (backend) =>
+      `the volumes of Cinder's LVM backend ${backend} stay on this node, and their instances get I/O errors while it is down; ` +
+      "see docs/node-maintenance.md#lvm-backends",
+  ),
+});
 
 function podPlan(node: NodeState, openstack: OpenStack): Partial<Plan> {
   const details = node.outdatedPods.map(({ metadata }) => metadata.name);

@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { NodeState } from "../../../cli/nodes/inspect";
+import { lvmBackends } from "../../../cli/nodes/kubernetes";
 import { planLabels } from "../../../cli/nodes/labels";
 import { drainPlan, removePlan, undrainPlan } from "../../../cli/nodes/plans";
+import { backend } from "../../../components/openstack/cinder/backends";
 import { run } from "./run";
-import { calls, useStubs } from "./stubs";
+import { calls, give, useStubs } from "./stubs";
 
 useStubs();
 
@@ -19,6 +21,7 @@ const node: NodeState = {
   hasOtherGateway: true,
   gatewayPorts: ["cr-lrp-1"],
   outdatedPods: [{ apiVersion: "v1", kind: "Pod", metadata: { name: "ovn-vswitchd-x" } }],
+  lvmBackends: [],
   labels: { keys: ["compute"], computeStays: false, networkStays: false },
 };
 const openstack = async () => node;
@@ -55,6 +58,35 @@ test("A stale migration blocks a removal, but not a drain", () => {
     /^migration m of instance i is still "running"/,
   );
   assert.deepEqual(drainPlan(crashed, openstack).blockers, []);
+});
+
+test("A drain and a removal warn of the node's LVM backends", async () => {
+  const pod = (name: string, settings: any) => {
+    const volumes = Object.values(backend("any", settings).access.volumes!);
+    return {
+      metadata: { name },
+      spec: { volumes: volumes.map(({ host }: any) => ({ hostPath: host && { path: host } })) },
+    };
+  };
+  const lvm = { type: "lvm", volumeGroup: "cinder", nodes: {} };
+  const san = { type: "driver", options: {} };
+  give("pods", {
+    items: [
+      pod("cinder-volume-disks-0-0", lvm),
+      pod("cinder-volume-san-0", san),
+      pod("cinder-backup-0", lvm),
+    ],
+  });
+  give("fault", 'if [ "$2" = pods ]; then exec cat pods; fi');
+  const found = await lvmBackends(node.name);
+  assert.deepEqual(found, ["disks-0"]);
+  assert.match(calls(), /spec\.nodeName=compute-7/);
+  for (const plan of [drainPlan, removePlan]) {
+    assert.deepEqual(plan(node, openstack).warnings, []);
+    const { warnings, blockers } = plan({ ...node, lvmBackends: found }, openstack);
+    assert.match(warnings.join(), /LVM backend disks-0 stay on this node/);
+    assert.deepEqual(blockers, []);
+  }
 });
 
 test("No pod is replaced and no label removed under an instance that has arrived since the plan", async () => {
