@@ -19,7 +19,7 @@ import { eventually } from "./cloud";
 export interface OwnStore {
   /** What a cluster needs to use it: a namespace, and the Secret with its credentials. */
   objects: string;
-  /** Revokes its keys, and returns `objects` with new ones. */
+  /** Revokes its keys, and returns `objects` with new ones, escaped for oslo.config. */
   rotateKeys: () => Promise<string>;
   stop: () => void;
 }
@@ -34,9 +34,9 @@ export async function startOwnStore(): Promise<OwnStore> {
     rotateKeys: async () => {
       server.kill();
       await once(server, "exit");
-      const rotated = { ...credentials, accessKey: randomUUID(), secretKey: `${randomUUID()}/+` };
+      const rotated = { ...credentials, accessKey: randomUUID(), secretKey: `${randomUUID()}/+$x` };
       server = await serve(folder, rotated);
-      return manifestsFor(rotated);
+      return manifestsFor({ ...rotated, secretKey: rotated.secretKey.split("$").join("$$") });
     },
     stop: () => {
       server.kill();
