@@ -1,44 +1,51 @@
 import { messageOf } from "../../lib/error";
 import type { Kubectl } from "../../lib/kubectl";
 import { shellQuote } from "../../lib/shell";
-import { configMapsOf, type KubeObject } from "../chart/object";
-import type { BackendFacts, EnabledBackend, MountedFiles } from "../service/backend-facts";
+import { configMapsOf, type KubeObject, WORKLOADS } from "../chart/object";
+import type { BackendFacts, EnabledBackend, MountedFiles, ServiceBackends } from "../service/backend-facts";
 import type { Finding } from "./finding";
 import { queryIn } from "./query";
 import { items } from "./read";
 
-/** On the running API's Deployment, so that it also works for a rollback, which deploys an earlier stack file. */
+/** On the running workload, so that it also works for a rollback, which deploys an earlier stack file. */
 const ABANDON = "genestack.io/abandon";
 
 /**
- * Backends that an update would remove or replace while they are in use. It compares the running API's configuration
+ * Backends that an update would remove or replace while they are in use. It compares the running configuration
  * with the rendered one, so that options and patches count too.
  */
 export async function backendFindings(
   service: string,
-  kinds: readonly BackendFacts[],
+  { workload, kinds }: ServiceBackends,
   rendered: KubeObject[],
   kubectl: Kubectl,
 ): Promise<Finding[]> {
-  const api = `${service}-api`;
   const selector = `--selector=app.kubernetes.io/name=${service}`;
-  const running = await items(kubectl, "deployments,configmaps", "--namespace=openstack", selector);
-  const abandoned = deploymentIn(running, api)?.metadata.annotations?.[ABANDON]?.split(",") ?? [];
-  const [current, next] = [mountedFiles(running, api), mountedFiles(rendered, api)];
+  const running = await items(
+    kubectl,
+    "deployments,statefulsets,configmaps",
+    "--namespace=openstack",
+    selector,
+  );
+  const owner = workloadIn(running, `${service}-${workload}`);
+  if (!owner) return [];
+  const target = `${owner.kind.toLowerCase()}/${owner.metadata.name}`;
+  const abandoned = owner.metadata.annotations?.[ABANDON]?.split(",") ?? [];
+  const current = mountedFiles(running, owner.metadata.name);
+  const next = mountedFiles(rendered, owner.metadata.name);
   const removed = kinds.flatMap((facts) => removedBackends(facts, current, next));
   const candidates = removed
     .filter(({ partOf }) => !removed.some(({ name }) => name === partOf))
     .filter(({ name }) => !abandoned.includes(name));
-  const inUse = (
-    await Promise.all(kinds.map((facts) => usedBackends(candidates, facts, api, kubectl)))
-  ).flat();
+  const query = (sql: string): Promise<string[][]> => queryIn(kubectl, target, workload, sql);
+  const inUse = (await Promise.all(kinds.map((facts) => usedBackends(candidates, facts, query)))).flat();
 
   const names = shellQuote([...abandoned, ...inUse.map(({ name }) => name)].join());
   return inUse.map(({ name, facts, content }) => ({
     what: `the update removes or replaces ${service}'s ${facts.noun} ${name}, ${content}`,
     remedy:
       `keep it (see genestack:${service}.${facts.setting}), or move or delete its ${facts.resources} first. ` +
-      `To abandon them: kubectl annotate --overwrite -n openstack deployment/${api} ${ABANDON}=${names}`,
+      `To abandon them: kubectl annotate --overwrite -n openstack ${target} ${ABANDON}=${names}`,
     blocks: "every update",
   }));
 }
@@ -59,13 +66,12 @@ function removedBackends(facts: BackendFacts, current: MountedFiles, next: Mount
 async function usedBackends(
   backends: Removed[],
   facts: BackendFacts,
-  api: string,
-  kubectl: Kubectl,
+  query: (sql: string) => Promise<string[][]>,
 ): Promise<{ name: string; facts: BackendFacts; content: string }[]> {
   const names = new Set(backends.filter((backend) => backend.facts === facts).map(({ name }) => name));
   if (names.size === 0) return [];
   try {
-    const rows = await queryIn(kubectl, `deployment/${api}`, "api", facts.usage);
+    const rows = await query(facts.usage);
     return rows
       .filter(([name]) => names.has(name!))
       .map(([name, count]) => ({
@@ -74,17 +80,17 @@ async function usedBackends(
         content: `which still has ${facts.resources} (${count})`,
       }));
   } catch (error) {
-    const content = `and ${api} cannot count its ${facts.resources} (${messageOf(error).split("\n")[0]})`;
+    const content = `whose ${facts.resources} cannot be counted (${messageOf(error).split("\n")[0]})`;
     return [...names].map((name) => ({ name, facts, content }));
   }
 }
 
-const deploymentIn = (objects: KubeObject[], name: string): KubeObject | undefined =>
-  objects.find(({ kind, metadata }) => kind === "Deployment" && metadata.name === name);
+const workloadIn = (objects: KubeObject[], name: string): KubeObject | undefined =>
+  objects.find(({ kind, metadata }) => WORKLOADS.has(kind) && metadata.name === name);
 
 /** Other ConfigMaps have files of these names too: those of the Jobs, and of earlier updates. */
-function mountedFiles(objects: KubeObject[], deployment: string): MountedFiles {
-  const mounted = configMapsOf(deploymentIn(objects, deployment)?.spec.template.spec.volumes ?? []);
+function mountedFiles(objects: KubeObject[], workload: string): MountedFiles {
+  const mounted = configMapsOf(workloadIn(objects, workload)?.spec.template.spec.volumes ?? []);
   const maps = objects.filter(
     ({ kind, metadata }) => kind === "ConfigMap" && mounted.includes(metadata.name),
   );

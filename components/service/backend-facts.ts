@@ -8,7 +8,7 @@ export interface EnabledBackend {
   partOf?: string;
 }
 
-/** File name -> text, of the ConfigMaps that a service's API mounts. */
+/** File name -> text, of the ConfigMaps that a workload mounts. */
 export type MountedFiles = Record<string, string | undefined>;
 
 /** How a service's resources depend on one kind of backend, so that an update does not remove one that is in use. */
@@ -24,6 +24,12 @@ export interface BackendFacts {
   succeeds?: (current: EnabledBackend, next: EnabledBackend) => boolean;
   /** SQL with a row for each backend in use: its name, and the number of its resources. */
   usage: string;
+}
+
+export interface ServiceBackends {
+  /** A workload that mounts their configuration and has the database's credentials. */
+  workload: string;
+  kinds: readonly BackendFacts[];
 }
 
 /**

@@ -4,7 +4,7 @@ import type { FileFacts } from "../../releases/catalogue/model";
 import type { PublishedBuilds } from "../../releases/publishers";
 import type { Forks } from "../../releases/services";
 import type { Component } from "../../releases/versions";
-import type { BackendFacts } from "./backend-facts";
+import type { ServiceBackends } from "./backend-facts";
 import type { CloudSpec } from "./cloud-spec";
 import type { ImageNeed, NodeNeed, SecretNeed, SharedVolumeNeed } from "./needs";
 import type { ServiceSettings } from "./settings";
@@ -28,7 +28,7 @@ export interface ServiceDefinition<Spec extends CloudSpec = CloudSpec> {
   settings: z.ZodType<ServiceSettings>;
   upstream: Upstream;
   backup?: BackupFacts<Spec>;
-  backends?: readonly BackendFacts[];
+  backends?: ServiceBackends;
   /** Value of the label app.kubernetes.io/name -> node roles whose taints its DaemonSets tolerate. Default: all roles. */
   agentRoles?: Record<string, ("compute" | "network")[]>;
   /** The options that the service sets itself and that decide which option groups exist. */

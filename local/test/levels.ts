@@ -44,6 +44,7 @@ export const standardSet = [
   "test/golden/stacks.test.ts",
   "test/golden/invariants.test.ts",
   "test/services/all.test.ts",
+  "test/services/backends.test.ts",
   "test/services/catalog.test.ts",
   "test/services/related.test.ts",
   "test/e2e/1-image-contents.test.ts",

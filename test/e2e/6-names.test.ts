@@ -5,7 +5,7 @@ import { buildImages } from "../../images";
 import { run } from "../../lib/run";
 import { pushImages } from "../../local/node/registry";
 import { defaultServices } from "../../settings/schema";
-import { eventually, kubectlJson, mariadb, namespace, openstack, secret, up } from "../support/cloud";
+import { eventually, kubectlJson, mariadb, namespace, openstack, pulumi, secret, up } from "../support/cloud";
 import { project } from "../support/preview";
 
 /* Designate, which a cloud has where its settings name it. */
@@ -72,7 +72,7 @@ test("A floating address gets its name, and loses it when it goes", async () => 
   await eventually("nobody answers for the zone", 10, async () => !(await answersFor("example.org")));
 });
 
-test("A zone of another pool is known to the servers of that pool alone", async () => {
+test("A zone of another pool is known to the servers of that pool alone, and the pool cannot be removed", async () => {
   await up({
     ...settings,
     "genestack:designate": { pools: { internal: { nameServers: ["ns.internal.example"] } } },
@@ -93,6 +93,9 @@ test("A zone of another pool is known to the servers of that pool alone", async 
   const servers = await eventually("its answer", 10, () => internal.resolveNs("inside.example"));
   assert.deepEqual(servers, ["ns.internal.example"]);
   assert.equal(await answersFor("inside.example"), false);
+  const { code, stdout } = await pulumi(["preview"], settings);
+  assert.notEqual(code, 0);
+  assert.match(stdout, /designate's pool internal, which still has zones \(1\)/);
   await openstack("zone", "delete", "inside.example.");
 });
 

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { podSpec } from "../../components/chart/object";
+import { backendFindings } from "../../components/preflight/backends";
 import { checkSecrets } from "../../components/preflight/secrets";
 import { specOf } from "../../settings/footprints";
 import { cloudSettings } from "../../settings/read";
@@ -62,4 +63,30 @@ test("The declared shared volumes are the ReadWriteMany claims", async () => {
     distinct(services.flatMap((service) => service.volumeNeeds?.(spec) ?? []).map(({ claim }) => claim)),
     distinct(shared.map(({ metadata }) => metadata.name)),
   );
+});
+
+test("The backends that the settings add are found in the workloads", async () => {
+  const { objects: running } = await render({
+    imageRegistry: "genestack.local",
+    cinder: {
+      backends: { nas: { type: "nfs", shares: ["10.0.0.9:/a"] } },
+      backup: { type: "posix", size: "1Gi" },
+    },
+    designate: { pools: { internal: { nameServers: ["ns.example.org"] } } },
+    octavia: { amphora: {} },
+  });
+  const { objects: next } = await render({
+    cinder: { backends: { nas: { type: "nfs", shares: ["10.0.0.9:/b"] } } },
+  });
+  const kubectl = async (verb: string) =>
+    verb === "get" ? JSON.stringify({ items: running }) : assert.fail("down");
+  const found = await Promise.all(
+    services.map(({ name, backends }) => (backends ? backendFindings(name, backends, next, kubectl) : [])),
+  );
+  assert.deepEqual(distinct(found.flat().map(({ what }) => /replaces (.*?),/.exec(what)![1]!)), [
+    "cinder's NFS share 10.0.0.9:/a",
+    "cinder's backup driver cinder.backup.drivers.posix.PosixBackupDriver",
+    "designate's pool internal",
+    "octavia's provider amphora",
+  ]);
 });

@@ -30,7 +30,7 @@ export const cinder = {
   settings: cinderSettings,
   upstream,
   backup: { disposable: ["cinder-internal-tenant"] },
-  backends: backendFacts,
+  backends: { workload: "api", kinds: backendFacts },
   optionDefaults: backendOptions,
   wrongSettings: wrongBackends,
   wrongOptions: wrongDriverOptions,

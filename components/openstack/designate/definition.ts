@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { images } from "../../../releases/images";
+import type { BackendFacts } from "../../service/backend-facts";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
 import { hostName, purgingSettings } from "../../service/settings";
@@ -28,6 +29,21 @@ const settings = purgingSettings
 
 export type DesignateSpec = CloudSpec<{ designate: z.output<typeof settings> }>;
 
+/** Removing a pool removes its DNS servers. */
+const pools: BackendFacts = {
+  noun: "pool",
+  setting: "pools",
+  resources: "zones",
+  enabled: (files) =>
+    Object.keys(files).flatMap((file) => {
+      const match = /^pool(?:-(.+))?\.json$/.exec(file);
+      return match ? { name: match[1] ?? "default", options: {} } : [];
+    }),
+  // Each pool has a catalog zone of its own.
+  usage: `SELECT pools.name, COUNT(*) FROM zones JOIN pools ON pools.id = zones.pool_id
+    WHERE zones.deleted = '0' AND zones.action <> 'DELETE' AND zones.type <> 'CATALOG' GROUP BY 1`,
+};
+
 export const designate = {
   name: "designate",
   kind: "Designate",
@@ -36,5 +52,6 @@ export const designate = {
   settings,
   upstream,
   backup: { restorableAlone: true },
+  backends: { workload: "worker", kinds: [pools] },
   images: ({ settings }) => [images(settings.imageRegistry).bind],
 } as const satisfies ServiceDefinition<DesignateSpec>;

@@ -31,7 +31,7 @@ export const glance = {
   settings,
   upstream,
   backup: { disposable: ["glance-limits"], restorableAlone: true },
-  backends: [storeFacts],
+  backends: { workload: "api", kinds: [storeFacts] },
   optionDefaults: ({ settings }) => {
     const { enabled_backends, groups } = storeGroups(storesOf(settings));
     return { "glance-api.conf": { DEFAULT: { enabled_backends }, ...groups } };

@@ -1,5 +1,5 @@
 import { images } from "../../../releases/images";
-import { listedIn } from "../../service/backend-facts";
+import { type BackendFacts, listedIn } from "../../service/backend-facts";
 import type { ServiceDefinition } from "../../service/definition";
 import type { NodeNeed } from "../../service/needs";
 import type { Network } from "../ovn/network";
@@ -23,6 +23,18 @@ const datapathNeeds: Record<Network["datapath"], NodeNeed> = {
   },
 };
 
+const providerNetworks: BackendFacts = {
+  noun: "provider network",
+  setting: "providerNetworks",
+  resources: "networks",
+  enabled: listedIn("ml2_conf.ini", {
+    ml2_type_flat: "flat_networks",
+    ml2_type_vlan: "network_vlan_ranges",
+  }),
+  succeeds: (current, next) => next.name === current.name || next.name === "*",
+  usage: "SELECT physical_network, COUNT(DISTINCT network_id) FROM networksegments GROUP BY 1",
+};
+
 export const neutron = {
   name: "neutron",
   kind: "Neutron",
@@ -32,19 +44,7 @@ export const neutron = {
   settings: neutronSettings,
   upstream,
   backup: { disposable: ["ovn-tls", "ovn-node-ca"] },
-  backends: [
-    {
-      noun: "provider network",
-      setting: "providerNetworks",
-      resources: "networks",
-      enabled: listedIn("ml2_conf.ini", {
-        ml2_type_flat: "flat_networks",
-        ml2_type_vlan: "network_vlan_ranges",
-      }),
-      succeeds: (current, next) => next.name === current.name || next.name === "*",
-      usage: "SELECT physical_network, COUNT(DISTINCT network_id) FROM networksegments GROUP BY 1",
-    },
-  ],
+  backends: { workload: "api", kinds: [providerNetworks] },
   agentRoles: { neutron: ["network", "compute"], ovn: ["network", "compute"] },
   images: ({ settings }) => {
     const { ovn, openvswitch } = images(settings.imageRegistry);

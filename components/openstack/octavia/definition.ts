@@ -1,4 +1,5 @@
 import { images } from "../../../releases/images";
+import { type BackendFacts, listedIn } from "../../service/backend-facts";
 import type { ServiceDefinition } from "../../service/definition";
 import { amphoraImageOf, amphoraSecret, checkAmphorae, octaviaSettings, type OctaviaSpec } from "./settings";
 import { upstream } from "./upstream";
@@ -13,6 +14,15 @@ export const endpoints = {
   },
 };
 
+/** Octavia can neither fail over nor delete a load balancer without its provider. */
+const providers: BackendFacts = {
+  noun: "provider",
+  setting: "amphora",
+  resources: "load balancers",
+  enabled: listedIn("octavia.conf", { api_settings: "enabled_provider_drivers" }),
+  usage: "SELECT provider, COUNT(*) FROM load_balancer WHERE provisioning_status <> 'DELETED' GROUP BY 1",
+};
+
 export const octavia = {
   name: "octavia",
   kind: "Octavia",
@@ -21,6 +31,7 @@ export const octavia = {
   settings: octaviaSettings,
   upstream,
   backup: { optionalKeys: ({ settings }) => (settings.octavia.amphora ? [amphoraSecret] : []) },
+  backends: { workload: "api", kinds: [providers] },
   check: checkAmphorae,
   images: ({ settings }) => {
     if (!settings.octavia.amphora) return [];

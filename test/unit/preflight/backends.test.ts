@@ -165,7 +165,7 @@ test("the annotation that the error suggests lets the update pass", async () => 
   const withAnnotation = (value: string) =>
     findings("cinder", objectsWith("cinder", { fast, slow }, { [key]: value }), objectsWith("cinder", {}));
   const [{ what, remedy }, ...others] = await withAnnotation("fast");
-  assert.match(what, /backend slow, and cinder-api cannot count its volumes \(no pod is running\)$/);
+  assert.match(what, /backend slow, whose volumes cannot be counted \(no pod is running\)$/);
   assert.deepEqual(others, []);
   assert.deepEqual(await withAnnotation(suggested(remedy)), []);
 });
