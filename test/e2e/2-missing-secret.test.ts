@@ -54,19 +54,8 @@ test("The manual's patch for a secret option stops a preview until its Secret ex
   const preview = () => pulumi(["preview"], parse(example));
   const refused = await preview();
   assert.notEqual(refused.code, 0);
-  assert.match(
-    refused.stdout,
-    /barbican\.patches needs the Secret openstack\/vault, which does not exist/,
-  );
-  await kubectl(
-    "create",
-    "secret",
-    "generic",
-    "vault",
-    "-n",
-    namespace,
-    "--from-literal=secretId=test",
-  );
+  assert.match(refused.stdout, /barbican\.patches needs the Secret openstack\/vault, which does not exist/);
+  await kubectl("create", "secret", "generic", "vault", "-n", namespace, "--from-literal=secretId=test");
   context.after(() => kubectl("delete", "secret", "vault", "-n", namespace));
   const { code, stdout } = await preview();
   assert.equal(code, 0, stdout);
