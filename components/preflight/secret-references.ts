@@ -1,7 +1,8 @@
-import type { SecretNeed } from "../service/needs";
-
-/** No keys mean the whole Secret. */
-export type SecretReference = Omit<SecretNeed, "setting">;
+export interface SecretReference {
+  secret: string;
+  /** Empty for the whole Secret. */
+  keys: string[];
+}
 
 interface Source {
   name?: unknown;
@@ -13,8 +14,6 @@ interface Source {
 
 /** The parts of a pod that can name a Secret: `env`, `envFrom`, volumes and projected sources. */
 interface Holder {
-  name?: unknown;
-  valueFrom?: { secretKeyRef?: Source };
   secretKeyRef?: Source;
   secretRef?: Source;
   secret?: Source;
@@ -24,11 +23,11 @@ interface Holder {
 export function secretReferences(value: unknown): SecretReference[] {
   if (typeof value !== "object" || value === null) return [];
   const holder: Holder = value;
-  const source = holder.valueFrom?.secretKeyRef ?? holder.secretKeyRef ?? holder.secretRef ?? holder.secret;
+  const source = holder.secretKeyRef ?? holder.secretRef ?? holder.secret;
   const secret = source?.secretName ?? source?.name;
   if (!source || typeof secret !== "string") return Object.values(value).flatMap(secretReferences);
   if (source.optional) return [];
   const entries: (Source | null)[] = Array.isArray(source.items) ? source.items : [source];
   const keys = entries.map((entry) => entry?.key).filter((key) => typeof key === "string");
-  return [{ secret, keys, areOptions: /^OS_.+__/.test(String(holder.name)) }];
+  return [{ secret, keys }];
 }

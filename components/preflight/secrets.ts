@@ -90,6 +90,7 @@ function declaredNeeds(service: ServiceDefinition<Spec>, spec: Spec, secrets: Se
   });
 }
 
+/** Their values are not checked: an encryption key that ends in a line break works, and must not be changed. */
 const patchNeeds = ({ name }: ServiceDefinition<Spec>, settings: Settings): SecretNeed[] =>
   secretReferences(settings[name].patches).map((reference) => ({ ...reference, setting: `${name}.patches` }));
 

@@ -166,19 +166,12 @@ test("a Secret that a patch names is needed, in each form that a pod can name on
   );
 });
 
-test("a patch's keys must exist, and only values of OpenStack options must suit oslo.config", async () => {
-  const env = [
-    variable("OS_VAULT__ROOT_TOKEN_ID", "vault", "token"),
-    variable("OS_PASSWORD", "vault", "free"),
-  ];
+test("a patch's keys must exist, with any value", async () => {
+  const env = [variable("OS_VAULT__ROOT_TOKEN_ID", "vault", "token")];
   const volumes = [{ name: "a", secret: { secretName: "vault", items: [{ key: "ca.crt", path: "ca" }] } }];
-  assert.deepEqual(
-    await whatOf({ vault: { token: file, free: file } }, novaPatches(podWith({ env }, volumes))),
-    [
-      "the key token of the Secret openstack/vault ends in a line break",
-      "genestack:nova.patches needs the key ca.crt in the Secret openstack/vault",
-    ],
-  );
+  assert.deepEqual(await whatOf({ vault: { token: file } }, novaPatches(podWith({ env }, volumes))), [
+    "genestack:nova.patches needs the key ca.crt in the Secret openstack/vault",
+  ]);
 });
 
 test("a patch may name a Secret of a service that the same update adds", async () => {
