@@ -74,6 +74,7 @@ test("The backends that the settings add are found in the workloads", async () =
     },
     designate: { pools: { internal: { nameServers: ["ns.example.org"] } } },
     octavia: { amphora: {} },
+    database: { maxConnections: 3000 },
   });
   const { objects: next } = await render({
     cinder: { backends: { nas: { type: "nfs", shares: ["10.0.0.9:/b"] } } },
