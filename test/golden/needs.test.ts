@@ -77,6 +77,7 @@ test("The backends that the settings add are found in the workloads", async () =
     database: { maxConnections: 3000 },
   });
   const { objects: next } = await render({
+    imageRegistry: "genestack.local",
     cinder: { backends: { nas: { type: "nfs", shares: ["10.0.0.9:/b"] } } },
   });
   const kubectl = async (verb: string) =>
