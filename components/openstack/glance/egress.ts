@@ -14,9 +14,15 @@ type Destination = { cidrs: string[] } | { namespace: string } | "internet" | "a
 
 const isObjectStore = (chosen: ImageStore): chosen is ObjectStore => ["s3", "swift"].includes(chosen.type);
 
-/** Swift's URL comes from the service catalog, so only its usual ports are known. */
-const portsOf = (chosen: ObjectStore): number[] =>
-  chosen.type === "s3" ? [endpointPort(chosen.endpoint)] : [80, 443, 8080];
+/**
+ * Swift's URL comes from the service catalog, so only its usual ports are known.
+ *
+ * @param objectStorage the internal URL of the cloud's RADOS Gateway
+ */
+function portsOf(chosen: ObjectStore, objectStorage?: string): number[] {
+  if (chosen.type === "s3") return [endpointPort(chosen.endpoint)];
+  return [...new Set([80, 443, 8080, ...(objectStorage ? [endpointPort(objectStorage)] : [])])];
+}
 
 function destinationOf(chosen: ObjectStore): Destination {
   if (chosen.cidrs) return chosen.cidrs.length > 0 ? { cidrs: chosen.cidrs } : "internet";
@@ -28,30 +34,37 @@ function destinationOf(chosen: ObjectStore): Destination {
   return namespace === undefined ? "anywhere" : { namespace };
 }
 
-function egressOf(name: string, chosen: ImageStore): Access["egress"] {
+function egressOf(name: string, chosen: ImageStore, objectStorage?: string): Access["egress"] {
   if (!isObjectStore(chosen)) return store(name, chosen).access.egress;
   const destination = destinationOf(chosen);
   if (destination === "internet") return [];
-  return portsOf(chosen).map((port) => (destination === "anywhere" ? port : { port, ...destination }));
+  return portsOf(chosen, objectStorage).map((port) =>
+    destination === "anywhere" ? port : { port, ...destination },
+  );
 }
 
 /** The egress rules that the stores need, and the ports of those that are on the Internet. */
-export function storesEgress(stores: ImageStores): { egress: Access["egress"]; publicPorts: number[] } {
-  const rules = Object.entries(stores).map(([name, chosen]): Access => ({ egress: egressOf(name, chosen) }));
+export function storesEgress(
+  stores: ImageStores,
+  objectStorage?: string,
+): { egress: Access["egress"]; publicPorts: number[] } {
+  const rules = Object.entries(stores).map(([name, chosen]): Access => ({
+    egress: egressOf(name, chosen, objectStorage),
+  }));
   const publicPorts = Object.values(stores)
     .filter(isObjectStore)
     .filter((chosen) => destinationOf(chosen) === "internet")
-    .flatMap(portsOf);
+    .flatMap((chosen) => portsOf(chosen, objectStorage));
   return { egress: together(rules).egress, publicPorts };
 }
 
 /** One warning for each store whose ports web-download can reach on private addresses. */
-export function openStoreWarnings(stores: ImageStores, options: Groups): string[] {
+export function openStoreWarnings(stores: ImageStores, options: Groups, objectStorage?: string): string[] {
   const methods = options.DEFAULT?.enabled_import_methods;
   if (methods !== undefined && !JSON.stringify(methods).includes("web-download")) return [];
   return Object.entries(stores).flatMap(([name, chosen]) =>
     isObjectStore(chosen) && destinationOf(chosen) === "anywhere"
-      ? `the store "${name}" opens TCP ${portsOf(chosen).join(", ")} to every address, so users can reach private ` +
+      ? `the store "${name}" opens TCP ${portsOf(chosen, objectStorage).join(", ")} to every address, so users can reach private ` +
         `hosts there with web-download: set genestack:glance.stores.${name}.cidrs to the store's address ranges, ` +
         "or to [] if it is on the Internet"
       : [],

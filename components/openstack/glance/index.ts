@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { apiPorts } from "../../../releases/services";
 import { warn } from "../../chart/warn";
-import { poolFor } from "../../service/ceph-settings";
+import { objectStorageOrigin, poolFor } from "../../service/ceph-settings";
 import { sharedVolume } from "../../service/cloud-spec";
 import {
   type Configuration,
@@ -35,13 +35,19 @@ export interface GlanceArgs<Given = {}> extends OpenStackServiceArgs<Checked<"gl
   webServers?: string[];
   /** Whether Nova may register snapshots that it has cloned inside Ceph. Default: false. */
   directSnapshots?: boolean;
+  /** Internal URL of RADOS Gateway, for stores of type `swift`. Default: the object store has a standard port. */
+  objectStorage?: string;
 }
 
 /** Glance: images of disks. https://docs.openstack.org/glance/latest/ */
 export class Glance<const Given = {}> extends OpenStackService {
   constructor(name: string, args: GlanceArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Glance", name, glance(args), args, opts);
-    for (const message of openStoreWarnings(args.stores ?? usualStores, userOptions(args)))
+    for (const message of openStoreWarnings(
+      args.stores ?? usualStores,
+      userOptions(args),
+      args.objectStorage,
+    ))
       warn(message, this);
   }
 
@@ -54,6 +60,7 @@ export class Glance<const Given = {}> extends OpenStackService {
         stores: storesOf(settings),
         storage: sharedVolume(footprint, storage),
         webServers,
+        objectStorage: objectStorageOrigin(settings),
         directSnapshots: poolFor("instances", settings) !== undefined,
       },
       opts,
@@ -109,6 +116,7 @@ export function glance({
   keystone,
   workers = 1,
   webServers,
+  objectStorage,
   directSnapshots,
   internalTls,
   purgeAfterDays = 30,
@@ -124,6 +132,7 @@ export function glance({
   | "policies"
   | "workers"
   | "webServers"
+  | "objectStorage"
   | "directSnapshots"
 > & {
   keystone?: { internalUrl: string };
@@ -142,7 +151,7 @@ export function glance({
   const { texts, volumes, env } = together(
     Object.entries(stores).map(([name, chosen]) => store(name, chosen).access),
   );
-  const { egress, publicPorts } = storesEgress(stores);
+  const { egress, publicPorts } = storesEgress(stores, objectStorage);
   return {
     name: "glance",
     catalog: [{ type: endpoints.api.type, name: "glance", workload: "api" }],

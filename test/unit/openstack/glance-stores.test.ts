@@ -85,6 +85,12 @@ test("cidrs wins over the endpoint, and limits all ports of Swift", () => {
   assert.equal(imageStore.safeParse({ ...swift, cidrs: ["10.1.0.1"] }).success, false);
 });
 
+test("A Swift store also reaches the port of the cloud's RADOS Gateway", () => {
+  const objectStorage = "http://10.1.0.9:7480";
+  assert.deepEqual(describe({ swift }, { objectStorage }).egress, [80, 443, 8080, 7480]);
+  assert.deepEqual(describe({ s3 }, { objectStorage }).egress, [443]);
+});
+
 test("A store on the Internet opens no private address", () => {
   const { egress, web } = describe({ s3: s3At("https://s3.example.org:9000", []) });
   assert.deepEqual([egress, web.ports], [[], [80, 443, 9000]]);
