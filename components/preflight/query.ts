@@ -3,7 +3,8 @@ import { python } from "../service/program";
 
 const script = `
 import os, sys, sqlalchemy
-with sqlalchemy.create_engine(os.environ["OS_DATABASE__CONNECTION"]).connect() as connection:
+url = os.environ.get("OS_INDEXER__URL") or os.environ["OS_DATABASE__CONNECTION"]
+with sqlalchemy.create_engine(url).connect() as connection:
     for row in connection.execute(sqlalchemy.text(sys.argv[1])):
         print(*row, sep="\\t")`;
 

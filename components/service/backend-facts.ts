@@ -32,6 +32,15 @@ export interface ServiceBackends {
   kinds: readonly BackendFacts[];
 }
 
+/** Parses an INI file, and returns a lookup of each group's options. */
+export function groupsIn(text = ""): (group: string) => EnabledBackend["options"] {
+  const { groups } = parseIni(text);
+  return (group) => {
+    const options = groups.find(({ name }) => name === group)?.options ?? [];
+    return Object.fromEntries([...options].map(([option, values]) => [option, values.at(-1)]));
+  };
+}
+
 /**
  * Reads list items NAME or NAME:TYPE, each with the options of the group NAME.
  *
@@ -40,14 +49,7 @@ export interface ServiceBackends {
 export const listedIn =
   (file: string, lists: Record<string, string>): BackendFacts["enabled"] =>
   (files) => {
-    const { groups } = parseIni(files[file] ?? "");
-    const optionsOf = (group: string): EnabledBackend["options"] =>
-      Object.fromEntries(
-        [...(groups.find(({ name }) => name === group)?.options ?? [])].map(([option, values]) => [
-          option,
-          values.at(-1),
-        ]),
-      );
+    const optionsOf = groupsIn(files[file]);
     const entries = Object.entries(lists).flatMap(
       ([group, option]) => optionsOf(group)[option]?.replaceAll(/\s/g, "").match(/[^,]+/g) ?? [],
     );

@@ -3,7 +3,7 @@ import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
 import { storeNeeds, storeSecret } from "../../service/needs";
 import { purgingSettings, sharedStorage } from "../../service/settings";
-import { measureStore } from "./stores";
+import { measureStore, storeFacts } from "./stores";
 import { upstream } from "./upstream";
 
 export const endpoints = {
@@ -32,6 +32,7 @@ export const gnocchi = {
   endpoints,
   settings,
   upstream,
+  backends: { workload: "api", kinds: [storeFacts] },
   imageNeeds: ({ settings }) => storeNeeds("gnocchi.store", "gnocchi", settings.gnocchi.store?.type),
   secretNeeds: ({ settings }) => storeSecret("gnocchi.store", settings.gnocchi.store),
   volumeNeeds: ({ settings: { gnocchi } }) =>

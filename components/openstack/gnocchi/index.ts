@@ -50,6 +50,7 @@ export function gnocchi(args: GnocchiSurroundings) {
   const { storage, store = { type: "file" }, workers = 1, database, purgeAfterDays = 400 } = args;
   const { options, access } = storeOf(store, storage);
   const { claims, egress, texts, volumes } = access;
+  const upgradeStore = store.type === "s3" ? pythonCommand("gnocchi_upgrade.py") : [upgrade];
   const storing = {
     volumes,
     env: [
@@ -81,7 +82,7 @@ export function gnocchi(args: GnocchiSurroundings) {
     jobOptions: { "db-sync": ["archive_policy"], "store-upgrade": ["storage", "incoming"] },
     jobs: {
       "store-upgrade": {
-        command: [upgrade, "--skip-index", "--skip-archive-policies-creation"],
+        command: [...upgradeStore, "--skip-index", "--skip-archive-policies-creation"],
         ...storing,
       },
     },

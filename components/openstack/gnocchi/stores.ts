@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { type BackendFacts, groupsIn } from "../../service/backend-facts";
 import { environmentName, type Groups } from "../../service/configuration";
 import type { Claim } from "../../service/description";
 import { type Access, ceph, cephPool, s3, s3Bucket } from "../../service/storage";
@@ -43,3 +44,15 @@ export function storeOf(store: MeasureStore, volume: Claim): { options: Groups[s
     }
   }
 }
+
+const locationOptions = ["driver", "file_basepath", "s3_bucket_prefix", "ceph_pool"];
+
+/** Metrics do not record their store. In another one they are empty, and CloudKitty rates them as unused. */
+export const storeFacts: BackendFacts = {
+  noun: "store of",
+  setting: "store",
+  resources: "metrics",
+  enabled: (files) => [{ name: "measures", options: groupsIn(files["gnocchi.conf"])("storage") }],
+  succeeds: (current, next) => locationOptions.every((name) => current.options[name] === next.options[name]),
+  usage: "SELECT 'measures', COUNT(*) FROM metric WHERE status = 'active' GROUP BY 1",
+};
