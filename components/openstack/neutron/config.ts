@@ -97,7 +97,8 @@ function mtuOptions({ mtu, providerNetworks }: Network) {
 /** Which networks there may be, of each type. */
 function typeDrivers({ tunnel, providerNetworks }: Network) {
   const networks = Object.entries(providerNetworks);
-  const vni_ranges = ["1:65536"];
+  // Neutron picks a VNI at random, then refuses one above OVN's max_tunid, which has 12 bits with VXLAN.
+  const vni_ranges = [tunnel === "vxlan" ? "1:4095" : "1:65536"];
   return {
     // Room for OVN's own fields.
     ...(tunnel === "geneve" ? { ml2_type_geneve: { vni_ranges, max_header_size: 38 } } : {}),

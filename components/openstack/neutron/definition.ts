@@ -35,6 +35,15 @@ const providerNetworks: BackendFacts = {
   usage: "SELECT physical_network, COUNT(DISTINCT network_id) FROM networksegments GROUP BY 1",
 };
 
+/** Networks keep their type, VNI and MTU, which do not fit another encapsulation. */
+const networkTypes: BackendFacts = {
+  noun: "network type",
+  setting: "tunnel",
+  resources: "networks",
+  enabled: listedIn("ml2_conf.ini", { ml2: "type_drivers" }),
+  usage: "SELECT network_type, COUNT(DISTINCT network_id) FROM networksegments GROUP BY 1",
+};
+
 export const neutron = {
   name: "neutron",
   kind: "Neutron",
@@ -44,7 +53,7 @@ export const neutron = {
   settings: neutronSettings,
   upstream,
   backup: { disposable: ["ovn-tls", "ovn-node-ca"] },
-  backends: { workload: "api", kinds: [providerNetworks] },
+  backends: { workload: "api", kinds: [providerNetworks, networkTypes] },
   agentRoles: { neutron: ["network", "compute"], ovn: ["network", "compute"] },
   images: ({ settings }) => {
     const { ovn, openvswitch } = images(settings.imageRegistry);

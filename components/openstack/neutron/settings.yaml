@@ -5,7 +5,7 @@ neutron.datapath:
   footprint: network.datapath
   example: system
 neutron.tunnel:
-  description: Encapsulation of tenant networks. vxlan allows at most 4096 networks.
+  description: Encapsulation of tenant networks. vxlan allows 4095 networks and routers in total, and 2048 ports per network.
   footprint: network.tunnel
   example: vxlan
 neutron.tunnelNetwork:

@@ -5,7 +5,7 @@ export interface Network {
    * for one node: it reaches others over bridges only.
    */
   datapath: "system" | "userspace";
-  /** How packets of networks without a provider get from node to node. With vxlan there may be 4096 such networks. */
+  /** How packets of networks without a provider get from node to node. With vxlan there may be 4095 such networks. */
   tunnel: "geneve" | "vxlan";
   /** CIDR in which each node has its tunnel endpoint. Default: the node's Kubernetes address is used. */
   tunnelNetwork?: string;

@@ -111,6 +111,7 @@ test("networks may be what the nodes can carry: no more VLANs and no more tunnel
   assert.deepEqual(ml2.ml2_type_flat, { flat_networks: ["physnet1"] });
   assert.deepEqual(ml2.ml2_type_vlan, { network_vlan_ranges: ["physnet1:100:200", "physnet2:5:9"] });
   assert.deepEqual(ml2.ml2.type_drivers, ["vxlan", "vlan", "flat"]);
+  assert.deepEqual(ml2.ml2_type_vxlan, { vni_ranges: ["1:4095"] });
   assert.equal("ml2_type_geneve" in ml2, false);
 });
 

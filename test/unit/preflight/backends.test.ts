@@ -176,7 +176,12 @@ test("the backends of aio are found in its rendered objects", async () => {
     (await findings(service, aio, rendered)).map(({ what }) => /'s (.*?),/.exec(what)![1]);
   for (const service of Object.keys(facts)) assert.deepEqual(await removed(service, aio), []);
   assert.deepEqual(await removed("glance", []), ["store file"]);
-  assert.deepEqual(await removed("neutron", []), ["provider network physnet1"]);
+  assert.deepEqual(await removed("neutron", []), [
+    "provider network physnet1",
+    "network type geneve",
+    "network type vlan",
+    "network type flat",
+  ]);
   const backups = "backup driver cinder.backup.drivers.posix.PosixBackupDriver";
   assert.deepEqual(await removed("cinder", []), ["backend files", backups]);
   assert.deepEqual(await removed("cinder", withShares({ files: ["nas:/a"] })), [
