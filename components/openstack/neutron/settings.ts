@@ -46,7 +46,11 @@ const providerNetworks = z
   .refine((networks) => {
     const bridges = Object.values(networks).map(({ bridge }) => bridge);
     return new Set(bridges).size === bridges.length;
-  }, "networks with different bridges");
+  }, "networks with different bridges")
+  .refine((networks) => {
+    const interfaces = Object.values(networks).flatMap((network) => network.interface ?? []);
+    return new Set(interfaces).size === interfaces.length;
+  }, "networks with different interfaces");
 
 const network = {
   datapath: z.enum(["system", "userspace"]).optional(),

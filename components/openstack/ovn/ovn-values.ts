@@ -297,7 +297,13 @@ function controller({ southbound, ...args }: Args, role: "gateway" | "host"): Wo
     dependsOn: ["DaemonSet/vswitchd", "Job/init"],
     volumes: {
       ...{ identity: identityVolume, openvswitch, run },
-      programs: programs("own-openvswitch.sh", "ovn-addresses.sh", "ovn-chassis.sh", "node-address.sh"),
+      programs: programs(
+        "own-openvswitch.sh",
+        "ovn-addresses.sh",
+        "ovn-chassis.sh",
+        "node-address.sh",
+        "ovn-uplinks.sh",
+      ),
     },
   };
 }

@@ -15,7 +15,13 @@ function nodeWith(context: TestContext, files: Record<string, string>) {
     writeFileSync(join(root, path), text, { mode: 0o755 });
   };
   for (const [path, text] of Object.entries({ "dev/termination-log": "", ...files })) write(path, text);
-  for (const script of ["own-openvswitch.sh", "node-address.sh", "ovn-chassis.sh", "libvirt-state.sh"])
+  for (const script of [
+    "own-openvswitch.sh",
+    "node-address.sh",
+    "ovn-chassis.sh",
+    "ovn-uplinks.sh",
+    "libvirt-state.sh",
+  ])
     write(
       script,
       readFileSync(join(programs, script), "utf8").replaceAll(/\/(run\/|dev\/term)/g, `${root}$&`),

@@ -1,5 +1,14 @@
 import assert from "node:assert/strict";
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -35,6 +44,7 @@ async function run(program: string, args: string[], commands: Record<string, str
     `${root}/$1`,
   );
   writeFileSync(join(root, program), text);
+  cpSync(join(programs, "ovn-uplinks.sh"), join(root, "ovn-uplinks.sh"));
   return {
     root,
     run: async (given: string[] = args) => {
@@ -242,6 +252,7 @@ test("a node takes its name, address and bridges, and forgets what it is no long
   const flows = 'echo "NXST_AGGREGATE reply (xid=0x4): packet_count=0 byte_count=0 flow_count=$FLOWS"';
   const commands = {
     "ovs-vsctl": "",
+    "ovs-appctl": "",
     "ovs-ofctl": flows,
     "ovn-controller": "echo ovn-controller 25.03.0",
     "ovn-sbctl": northdOf("25.03.0"),
@@ -257,7 +268,7 @@ test("a node takes its name, address and bridges, and forgets what it is no long
     'set Open_vSwitch . external-ids:ovn-encap-ip="192.0.2.1"',
     'set Open_vSwitch . external-ids:ovn-remote="ssl:10.96.0.20:6642"',
     "--may-exist add-br br-ex -- set Bridge br-ex datapath_type=netdev",
-    "--may-exist add-port br-ex eth1",
+    "--if-exists del-port eth1 -- add-port br-ex eth1 -- set Interface eth1 external-ids:genestack-uplink=true",
     'set Open_vSwitch . external-ids:ovn-bridge-mappings="physnet1:br-ex,physnet2:br-two"',
     'set Open_vSwitch . external-ids:ovn-cms-options="enable-chassis-as-gw"',
     'set Open_vSwitch . external-ids:ovn-match-northd-version="false"',

@@ -69,6 +69,10 @@ test("Networks that cannot be are refused with what to write instead", () => {
     [provider({ bridge: "br-ex", flat: false }), /physnet1: .* must be flat or have VLANs: set vlans/],
     [provider({ bridge: "br-ex" }, { two: { bridge: "br-ex" } }), /providerNetworks: .* different bridges/],
     [
+      provider({ bridge: "br-ex", interface: "eth1" }, { two: { bridge: "br-two", interface: "eth1" } }),
+      /providerNetworks: .* different interfaces/,
+    ],
+    [
       refused({ neutron: { datapath: "kernel" } }),
       /neutron\.datapath: is "kernel", must be one of system, userspace/,
     ],
