@@ -11,6 +11,7 @@ import { refuseImpossibleChanges } from "./infrastructure";
 import { createBackups } from "./install/backups";
 import { checkUpdate, type Declared, smallObjectsCreated } from "./install/checks";
 import { createGateway } from "./install/gateway";
+import { handOverNodes } from "./install/hand-over-nodes";
 import { pullImages } from "./install/image-pull-secret";
 import { checkCeph, declareResources, registerObjectStorage } from "./install/jobs";
 import { createMonitoring } from "./install/monitoring";
@@ -58,7 +59,10 @@ export class Cloud extends pulumi.ComponentResource {
           providers: [provider],
           dependsOn: checked.then<pulumi.Resource[], never>(() => []),
         }),
-        transformations: [...(opts.transformations ?? []), ...transformations(settings, target, checked)],
+        transformations: [
+          ...(opts.transformations ?? []),
+          ...transformations(settings, target, checked, declared.promise),
+        ],
       },
     );
 
@@ -103,10 +107,12 @@ function transformations(
   settings: Settings,
   target: Promise<Target>,
   checked: Promise<Cluster | undefined>,
+  declared: Promise<Declared>,
 ): pulumi.ResourceTransformation[] {
   return [
     refuseImpossibleChanges(() => checked.then((cluster) => (cluster ? fixedVolumes(cluster) : {}))),
     awaitRollouts(async () => (await target).flags ?? []),
+    handOverNodes(target, checked, declared),
     pullImages(settings),
     placePods(settings, priorityClassName),
     ...(settings.footprint === "base" ? [warnOfBrokenRules] : []),

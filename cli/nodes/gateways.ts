@@ -1,5 +1,5 @@
 import type { KubeObject } from "../../components/chart/object";
-import { openvswitchFolder } from "../../components/openstack/ovn/access";
+import { isGatewayPod, openvswitchFolder } from "../../components/openstack/ovn/access";
 import { UserError } from "../../lib/error";
 import { runKubectl } from "../../lib/kube-context";
 import { list } from "../kubectl";
@@ -11,8 +11,7 @@ const mark = "genestack-drained";
 /** Whether the stack makes the node a gateway chassis, drained or not. */
 export function isGateway(pods: Record<string, KubeObject>): boolean {
   const controller = pods["ovn-gateway"] ?? pods["ovn-controller"];
-  const containers: { command?: string[] }[] = controller?.spec.initContainers ?? [];
-  return containers.some(({ command }) => command?.includes("gateway"));
+  return controller !== undefined && isGatewayPod(controller.spec);
 }
 
 /** One column of the matching rows of OVN's southbound database. */

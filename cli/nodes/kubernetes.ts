@@ -1,4 +1,5 @@
 import type { KubeObject } from "../../components/chart/object";
+import { lvmBackendOf } from "../../components/openstack/cinder/backend-facts";
 import { waiter } from "../../lib/wait";
 import { kubectl, list } from "../kubectl";
 
@@ -22,17 +23,14 @@ export async function agentPods(node: string): Promise<Record<string, KubeObject
   return Object.fromEntries(pods.filter(daemonSetOf).map((pod) => [daemonSetOf(pod)!, pod]));
 }
 
-/** Cinder's LVM backends on a node. cinder-backup mounts the same directory, but stores nothing on its node. */
+/** Cinder's LVM backends on a node. */
 export async function lvmBackends(node: string): Promise<string[]> {
   const pods = await list(
     "pods",
     `--field-selector=spec.nodeName=${node}`,
     "--selector=app.kubernetes.io/name=cinder",
   );
-  const usesLvm = ({ hostPath }: { hostPath?: { path: string } }): boolean => hostPath?.path === "/run/lvm";
-  return pods
-    .filter(({ spec }) => spec.volumes?.some(usesLvm))
-    .flatMap(({ metadata }) => /^cinder-volume-(.+)-0$/.exec(metadata.name)?.[1] ?? []);
+  return pods.flatMap(({ metadata, spec }) => lvmBackendOf(metadata.name, spec) ?? []);
 }
 
 export const waitFor = waiter("see docs/node-maintenance.md, and run the command again to continue");

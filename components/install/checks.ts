@@ -1,6 +1,6 @@
-import type * as pulumi from "@pulumi/pulumi";
+import * as pulumi from "@pulumi/pulumi";
 import { UserError } from "../../lib/error";
-import { kubectlWith } from "../../lib/kubectl";
+import { type Kubectl, kubectlWith } from "../../lib/kubectl";
 import type { Spec } from "../../settings/footprints";
 import { installedServices } from "../../settings/services";
 import { allRendered, type KubeObject } from "../chart";
@@ -9,7 +9,11 @@ import { awaitDependencies } from "../cluster/dependencies";
 import { checkServices } from "../openstack";
 import { type Cluster, preflight } from "../preflight";
 import { backendFindings } from "../preflight/backends";
-import { textOf } from "../preflight/finding";
+import { type Finding, textOf } from "../preflight/finding";
+import { placementFindings } from "../preflight/placement";
+import { resumeAgents } from "../preflight/superseded-agents";
+import { priorityClassName } from "./namespaces";
+import { placed } from "./place-pods";
 import type { Infrastructure, Services } from "./services";
 
 /** A cloud's components, once its constructor has declared them all. */
@@ -27,7 +31,18 @@ export async function checkUpdate(
 ): Promise<Cluster | undefined> {
   const rendered = checkCharts(spec, declared);
   const [cluster] = await Promise.all([checkCluster(name, spec, target, rendered, opts), rendered]);
-  if (cluster) await checkBackends(spec, await target, await declared);
+  if (!cluster) return undefined;
+  const kubectl = kubectlWith((await target).flags, 60);
+  const { services } = await declared;
+  const findings = await Promise.all([
+    checkBackends(spec, services, kubectl),
+    checkPlacement(spec, services, cluster, kubectl, opts),
+  ]);
+  if (findings.flat().length > 0)
+    throw new UserError("the update would make existing resources unusable", {
+      why: textOf(findings.flat()),
+    });
+  if (!pulumi.runtime.isDryRun()) await resumeAgents({ cluster, rendered: await rendered, kubectl });
   return cluster;
 }
 
@@ -53,20 +68,35 @@ async function checkCharts(
   await allRendered(() =>
     checkServices({ region, database, queue, cache, keystone, services: Object.values(services) }),
   );
-  return Object.values(services).flatMap(({ objects }) => objects!);
+  return objectsOf(services);
 }
 
-async function checkBackends({ settings }: Spec, { flags }: Target, { services }: Declared): Promise<void> {
-  const kubectl = kubectlWith(flags, 60);
+/** The rendered objects of the services and of OVN. */
+export const objectsOf = (services: Services): KubeObject[] =>
+  [...Object.values(services), services.neutron?.ovn].flatMap((component) => component?.objects ?? []);
+
+async function checkBackends({ settings }: Spec, services: Services, kubectl: Kubectl): Promise<Finding[]> {
   const findings = await Promise.all(
     installedServices(settings).map(async ({ name, backends }) =>
       backends ? backendFindings(name, backends, services[name]!.objects!, kubectl) : [],
     ),
   );
-  if (findings.flat().length > 0)
-    throw new UserError("the update would make existing resources unusable", {
-      why: textOf(findings.flat()),
-    });
+  return findings.flat();
+}
+
+async function checkPlacement(
+  { settings }: Spec,
+  services: Services,
+  { nodes }: Cluster,
+  kubectl: Kubectl,
+  { transformations = [], transforms = [] }: pulumi.ComponentResourceOptions,
+): Promise<Finding[]> {
+  const rendered = objectsOf(services).map((object) => placed(object, settings, priorityClassName));
+  const findings = await placementFindings(nodes, rendered, kubectl);
+  if (findings.length === 0 || transformations.length + transforms.length === 0) return findings;
+  // They run after this check, and may add the missing selectors or tolerations.
+  void pulumi.log.warn(`unless the program's transformations place these pods: ${textOf(findings)}`);
+  return [];
 }
 
 /**

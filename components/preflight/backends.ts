@@ -7,8 +7,8 @@ import type { Finding } from "./finding";
 import { queryIn } from "./query";
 import { items } from "./read";
 
-/** On the running workload, so that it also works for a rollback, which deploys an earlier stack file. */
-const ABANDON = "genestack.io/abandon";
+/** An annotation in the cluster, so that it also works for a rollback, which deploys an earlier stack file. */
+export const ABANDON = "genestack.io/abandon";
 
 /**
  * Backends that an update would remove or replace while they are in use. It compares the running configuration

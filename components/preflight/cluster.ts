@@ -42,6 +42,8 @@ export interface Cluster {
   pendingCertificates: Record<string, string>;
   secrets: Secrets;
   migrations: Migration[];
+  /** Those in the namespace of the services. */
+  daemonSets?: KubeObject[];
   /** All Jobs of the cloud. */
   jobs?: KubeObject[];
   /** Names of the ready pods of OVN's databases. */
@@ -127,6 +129,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     pendingCertificates: pending,
     secrets,
     migrations: migrationsOf(jobs.filter(isMigration)),
+    daemonSets: daemonSets.filter(({ metadata }) => metadata.namespace === "openstack"),
     jobs,
     ceph: [
       ...(await keyringFindings(settings, kubectl)),

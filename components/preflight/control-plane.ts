@@ -5,6 +5,7 @@ import { bytesOf } from "../infrastructure/resources";
 import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
 import {
+  hasAffinity,
   hasLabels,
   labelTexts,
   lastingTaints,
@@ -96,10 +97,6 @@ function severity(eligible: number, needed: number, { nodes, database }: Setting
   return eligible < least ? "every update" : "a first update";
 }
 
-interface Term {
-  matchExpressions?: { key: string; operator: string; values?: string[] }[];
-}
-
 /** A pod whose node-local volume is on another node would stay Pending after its next restart. */
 function strandedVolumes(volumes: KubeObject[], nodes: KubeObject[], eligible: KubeObject[]): Finding[] {
   const stranded = volumes.filter(
@@ -122,12 +119,5 @@ function strandedVolumes(volumes: KubeObject[], nodes: KubeObject[], eligible: K
   ];
 }
 
-/** Provisioners pin volumes with the operator In. */
-function canMount({ metadata: { labels = {} } }: KubeObject, { spec }: KubeObject): boolean {
-  const terms: Term[] = spec.nodeAffinity?.required?.nodeSelectorTerms ?? [{}];
-  return terms.some(({ matchExpressions = [] }) =>
-    matchExpressions.every(
-      ({ key, operator, values = [] }) => operator !== "In" || values.includes(labels[key] ?? ""),
-    ),
-  );
-}
+const canMount = (node: KubeObject, { spec }: KubeObject): boolean =>
+  hasAffinity(node, spec.nodeAffinity?.required);

@@ -57,8 +57,8 @@ export async function preflight(
       why: textOf(blocking),
     });
   // A cloud that runs has been told.
-  if (isFirst && findings.length > 0)
-    void pulumi.log.warn(`some requirements are not met: ${textOf(findings)}`);
+  const warnings = findings.filter(({ warnsAlways }) => isFirst || warnsAlways);
+  if (warnings.length > 0) void pulumi.log.warn(`some requirements are not met: ${textOf(warnings)}`);
   if (cluster && !pulumi.runtime.isDryRun()) {
     await lockForUpdate(flags);
     await awaitRunningJobs(kubectlWith(flags, 60));

@@ -3,6 +3,7 @@ import type { Spec } from "../../settings/footprints";
 import { tolerationsOf } from "../../settings/placement";
 import type { ServiceName, Settings } from "../../settings/schema";
 import { fileBackends } from "../openstack/cinder/backends";
+import { backendsOf } from "../openstack/cinder/settings";
 import { networkNodes } from "../openstack/neutron/settings";
 import { computeLabels } from "../openstack/nova/settings";
 import type { Cluster } from "./cluster";
@@ -32,6 +33,7 @@ export function checkNodes(cluster: Pick<Cluster, "nodes" | "volumes">, chosen: 
   return [
     ...checkControlPlane(cluster, chosen),
     ...withoutVolumes(nodes, settings, footprint),
+    ...checkLvmNodes(nodes, chosen),
     ...unlabelled.map(([, labels, what]): Finding => {
       const text = labelTexts(labels);
       return {
@@ -94,6 +96,27 @@ function withoutVolumes(nodes: Cluster["nodes"], settings: Settings, footprint: 
       blocks: "every update",
     },
   ];
+}
+
+/** An LVM backend has one pod, which the scheduler may start on any node with its labels. */
+function checkLvmNodes(nodes: Cluster["nodes"], spec: Spec): Finding[] {
+  if (!spec.settings.services.includes("cinder")) return [];
+  return Object.entries(backendsOf(spec)).flatMap(([name, backend]) => {
+    if (backend.type !== "lvm") return [];
+    const selected = nodes.filter((node) => hasLabels(node, backend.nodes));
+    if (selected.length === 1) return [];
+    const consequence =
+      selected.length === 0
+        ? "no node, so its cinder-volume cannot start"
+        : `several nodes (${nodeNames(selected)}), so its cinder-volume can restart on one without its volumes`;
+    return {
+      what: `genestack:cinder.backends.${name}.nodes selects ${consequence}`,
+      remedy:
+        "select the node with the volume group by kubernetes.io/hostname, and add a backend for each other node",
+      blocks: "nothing",
+      warnsAlways: true,
+    };
+  });
 }
 
 function wantedLabels(settings: Settings, footprint: Footprint): Wanted[] {

@@ -23,8 +23,8 @@ export function isReady({ status }: KubeObject): boolean {
 const isTemporary = ({ key }: Taint): boolean => /^node\.(cloudprovider\.)?kubernetes\.io\//.test(key);
 
 const tolerates = ({ key, operator, value = "", effect }: Toleration, taint: Taint): boolean =>
-  (effect === undefined || effect === taint.effect) &&
-  (key === undefined || key === taint.key) &&
+  (!effect || effect === taint.effect) &&
+  (!key || key === taint.key) &&
   (operator === "Exists" || value === (taint.value ?? ""));
 
 const untolerated = ({ spec }: KubeObject, tolerations: Toleration[]): Taint[] =>
@@ -35,6 +35,49 @@ const untolerated = ({ spec }: KubeObject, tolerations: Toleration[]): Taint[] =
 /** Taints that keep such pods off a node until somebody removes or tolerates them. */
 export const lastingTaints = (node: KubeObject, tolerations: Toleration[]): Taint[] =>
   untolerated(node, tolerations).filter((taint) => !isTemporary(taint));
+
+interface Requirement {
+  key: string;
+  operator: string;
+  values?: string[];
+}
+
+interface NodeSelector {
+  nodeSelectorTerms: { matchExpressions?: Requirement[]; matchFields?: Requirement[] }[];
+}
+
+function meets({ key, operator, values = [] }: Requirement, labels: Labels = {}): boolean {
+  const value = labels[key];
+  const isListed = value !== undefined && values.includes(value);
+  const results: Record<string, boolean> = {
+    In: isListed,
+    NotIn: !isListed,
+    Exists: value !== undefined,
+    DoesNotExist: value === undefined,
+    Gt: Number(value) > Number(values[0]),
+    Lt: Number(value) < Number(values[0]),
+  };
+  return results[operator] ?? false;
+}
+
+/** The required node affinity of a pod or volume. An empty term matches no node. */
+export const hasAffinity = ({ metadata }: KubeObject, selector?: NodeSelector): boolean =>
+  selector?.nodeSelectorTerms.some(({ matchExpressions, matchFields }) => {
+    const results = [
+      ...(matchExpressions ?? []).map((one) => meets(one, metadata.labels)),
+      ...(matchFields ?? []).map((one) => meets(one, { "metadata.name": metadata.name })),
+    ];
+    return results.length > 0 && results.every(Boolean);
+  }) ?? true;
+
+/** Whether a pod's spec selects a node, apart from the node's current condition. */
+export const canRunOn = (
+  { nodeSelector, affinity, tolerations }: KubeObject["spec"],
+  node: KubeObject,
+): boolean =>
+  hasLabels(node, nodeSelector ?? {}) &&
+  hasAffinity(node, affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution) &&
+  lastingTaints(node, tolerations ?? []).length === 0;
 
 /** Why a node takes no new pods at the moment, such as `cordoned`; undefined where it does. */
 export function temporaryObstacle(node: KubeObject, tolerations: Toleration[]): string | undefined {

@@ -5,6 +5,9 @@ import { type BackendFacts, listedIn } from "../../service/backend-facts";
 const userVolumes =
   "volumes WHERE deleted = 0 AND id NOT IN (SELECT volume_id FROM image_volume_cache_entries)";
 
+/** A volume's host is HOST@BACKEND#POOL. */
+export const volumesByBackend = `SELECT SUBSTRING_INDEX(SUBSTRING_INDEX(host, '#', 1), '@', -1), COUNT(*) FROM ${userVolumes} GROUP BY 1`;
+
 const backends: BackendFacts = {
   noun: "backend",
   setting: "backends",
@@ -13,8 +16,7 @@ const backends: BackendFacts = {
   succeeds: (current, next) =>
     current.name === next.name &&
     ["rbd_pool", "volume_group"].every((name) => current.options[name] === next.options[name]),
-  // A volume's host is HOST@BACKEND#POOL.
-  usage: `SELECT SUBSTRING_INDEX(SUBSTRING_INDEX(host, '#', 1), '@', -1), COUNT(*) FROM ${userVolumes} GROUP BY 1`,
+  usage: volumesByBackend,
 };
 
 /** A volume records its share as text, and the driver mounts only the listed ones. Another name of the server is another share. */
@@ -41,3 +43,12 @@ const backupDriver: BackendFacts = {
 };
 
 export const backendFacts: BackendFacts[] = [backends, shares, backupDriver];
+
+/** The LVM backend that a pod serves, if any. cinder-backup mounts the same directory, but stores nothing on its node. */
+export function lvmBackendOf(
+  pod: string,
+  spec: { volumes?: { hostPath?: { path: string } }[] },
+): string | undefined {
+  const usesLvm = spec.volumes?.some(({ hostPath }) => hostPath?.path === "/run/lvm");
+  return usesLvm ? /^cinder-volume-(.+)-0$/.exec(pod)?.[1] : undefined;
+}

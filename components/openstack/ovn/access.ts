@@ -13,3 +13,10 @@ export const openvswitchFolder = "/run/openvswitch";
 export const ovnIdentity = { secret: "ovn-tls", folder: "/etc/ovn-tls", file: "/etc/ovn-tls/identity.pem" };
 
 export const identityVolume: VolumeValues = { path: ovnIdentity.folder, secret: ovnIdentity.secret };
+
+/** Whether an ovn-controller pod makes its node a gateway chassis: the role is an argument of ovn-chassis.sh. */
+export const isGatewayPod = ({
+  initContainers = [],
+}: {
+  initContainers?: { command?: string[] }[];
+}): boolean => initContainers.some(({ command }) => command?.includes("gateway"));

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { HelmChart, type Patch } from "../../chart";
+import { HelmChart, type KubeObject, type Patch } from "../../chart";
 import type { Storage } from "../../infrastructure";
 import { ownChart } from "../../infrastructure/charts";
 import { labelsOf } from "../../infrastructure/labels";
@@ -50,6 +50,7 @@ export class Ovn extends pulumi.ComponentResource {
   readonly nodeCertificates?: boolean;
   /** What must be ready before networks can be made. */
   readonly ready: pulumi.Output<pulumi.Resource[]>;
+  private rendered?: KubeObject[];
 
   constructor(name: string, args: OvnArgs, opts?: pulumi.ComponentResourceOptions) {
     super("genestack:openstack:Ovn", name, {}, opts);
@@ -71,11 +72,19 @@ export class Ovn extends pulumi.ComponentResource {
         namespace,
         values: withProgramFolders(ovnValues({ ...args, ...this })),
         patches: [...(args.patches ?? []), ...(args.nodeCertificates ? rbacPatches : [])],
+        check: (objects) => {
+          this.rendered = objects;
+        },
       },
       { parent: this, dependsOn: secrets, transformations: [keepVolumeTemplates] },
     ).ready;
     sizeVolumes(args, { parent: this, dependsOn: this.ready });
     this.registerOutputs({ northbound: this.northbound, southbound: this.southbound });
+  }
+
+  /** Its objects, patched; undefined before they are rendered. */
+  get objects(): KubeObject[] | undefined {
+    return this.rendered;
   }
 }
 

@@ -489,7 +489,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-b8817ce8dd12
+                  name: nova-compute-programs-0e512ba8e973
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -4997,7 +4997,7 @@ metadata:
   name: nova-compute-conf-6a70ba9ad6dc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-b8817ce8dd12
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-0e512ba8e973
 apiVersion: v1
 data:
   connected.py: |
@@ -5094,6 +5094,9 @@ data:
     virt_type = $type
     live_migration_inbound_addr = $(echo "$address" | tr .: --).$NAMESPACE.pod.${CLUSTER_DOMAIN:-cluster.local}
     CONF
+    # When a node changes its compute group, its former pod may still be finishing work, which a starting nova-compute would reset.
+    exec 9>/run/libvirt/nova-compute.lock
+    flock --nonblock 9 || { echo "waiting for this node's other nova-compute to stop" >&2 && flock 9; }
     program=$1
     shift
     exec "$program" --config-file=/tmp/node.conf "$@"
@@ -5106,7 +5109,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-b8817ce8dd12
+  name: nova-compute-programs-0e512ba8e973
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-5fe3d990d9e7

@@ -539,7 +539,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-9b6ac2ac25f4
+                  name: nova-compute-programs-2b60b5a7f721
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -5084,7 +5084,7 @@ metadata:
   name: nova-compute-conf-27c1cfe6afb2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-9b6ac2ac25f4
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-2b60b5a7f721
 apiVersion: v1
 data:
   connected.py: |
@@ -5193,6 +5193,9 @@ data:
     virt_type = $type
     live_migration_inbound_addr = $(echo "$address" | tr .: --).$NAMESPACE.pod.${CLUSTER_DOMAIN:-cluster.local}
     CONF
+    # When a node changes its compute group, its former pod may still be finishing work, which a starting nova-compute would reset.
+    exec 9>/run/libvirt/nova-compute.lock
+    flock --nonblock 9 || { echo "waiting for this node's other nova-compute to stop" >&2 && flock 9; }
     program=$1
     shift
     exec "$program" --config-file=/tmp/node.conf "$@"
@@ -5371,7 +5374,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-9b6ac2ac25f4
+  name: nova-compute-programs-2b60b5a7f721
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-e92c04587a48

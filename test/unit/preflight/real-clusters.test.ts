@@ -52,6 +52,18 @@ for (const [toleration, fits] of [
     );
   });
 
+test("an LVM backend's labels must select one node", () => {
+  const nodes = ["a", "b", "c"].map((name) => node(name));
+  const found = (labels: object) =>
+    checkNodes(
+      { nodes },
+      chosen({ cinder: { backends: { slow: { type: "lvm", volumeGroup: "vg", nodes: labels } } } }),
+    );
+  assert.deepEqual(found({ "kubernetes.io/hostname": "b" }), []);
+  assert.match(found({ "kubernetes.io/hostname": "d" })[0]!.what, /slow\.nodes selects no node/);
+  assert.match(found(usual)[0]!.what, /selects several nodes \(a, b, c\)/);
+});
+
 test("PreferNoSchedule keeps nothing out", () => {
   const nodes = ["a", "b", "c"].map((name) =>
     node(name, { taints: [{ ...taint, effect: "PreferNoSchedule" }] }),

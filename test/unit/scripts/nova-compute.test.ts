@@ -15,7 +15,7 @@ async function inPod(
 ) {
   const root = mkdtempSync(join(tmpdir(), "genestack-compute-"));
   try {
-    for (const folder of ["bin", "sbin", "proc", "dev", "tmp", "volumes/files"])
+    for (const folder of ["bin", "sbin", "proc", "dev", "tmp", "run/libvirt", "volumes/files"])
       mkdirSync(join(root, folder), { recursive: true });
     for (const [path, text] of Object.entries(files)) writeFileSync(join(root, path), text, { mode: 0o755 });
     const echo = '#!/bin/sh\necho "$0 $*"\n';
@@ -24,7 +24,7 @@ async function inPod(
     const text = readFileSync(join(programs, program), "utf8");
     writeFileSync(
       join(root, program),
-      text.replaceAll(/\/(s?bin\/(?:mount|cryptsetup)|proc|dev|tmp|volumes\/)/g, `${root}$&`),
+      text.replaceAll(/\/(s?bin\/(?:mount|cryptsetup)|proc|dev|tmp|run\/libvirt|volumes\/)/g, `${root}$&`),
     );
     const env = {
       ...{ PATH: `${join(root, "bin")}:${process.env.PATH}`, NAMESPACE: "openstack" },
@@ -87,4 +87,13 @@ test("other nodes reach it by the name that the cluster's DNS has for its addres
   };
   assert.equal(await name("10.0.0.9"), "10-0-0-9.openstack.pod.cluster.local");
   assert.equal(await name("2001:db8::9"), "2001-db8--9.openstack.pod.cluster.local");
+});
+
+test("a node's second nova-compute starts only once the first has exited", async () => {
+  const first = `#!/bin/sh
+root=\${0%/bin/*}
+sh $root/nova-compute.sh nova-compute 9>&- 2>$root/log &
+timeout 20 sh -c "until grep -qs waiting $root/log; do sleep 0.1; done" && echo first exits`;
+  const { said } = await inPod("nova-compute.sh", ["first"], { "proc/cpuinfo": "", "bin/first": first });
+  assert.match(said, /^first exits\n\/bin\/nova-compute /);
 });

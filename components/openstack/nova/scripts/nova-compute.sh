@@ -16,6 +16,9 @@ cat >/tmp/node.conf <<CONF
 virt_type = $type
 live_migration_inbound_addr = $(echo "$address" | tr .: --).$NAMESPACE.pod.${CLUSTER_DOMAIN:-cluster.local}
 CONF
+# When a node changes its compute group, its former pod may still be finishing work, which a starting nova-compute would reset.
+exec 9>/run/libvirt/nova-compute.lock
+flock --nonblock 9 || { echo "waiting for this node's other nova-compute to stop" >&2 && flock 9; }
 program=$1
 shift
 exec "$program" --config-file=/tmp/node.conf "$@"
