@@ -109,7 +109,7 @@ export function workloadValues(
     workload;
   const { minReadySeconds, datagrams, clients, ownAddresses } = workload;
   const { gateway } = exposure ?? {};
-  const leave = proxy ? noClients(port!) : workload.leave;
+  const leave = workload.leave ?? (proxy && noClients(port!));
   const alive = workload.portOption && health ? answers(proxy?.port ?? port!, health, around) : undefined;
   const further = [
     ...(checks ? [checks.ready, checks.alive] : []),

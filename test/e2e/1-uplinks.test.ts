@@ -2,17 +2,14 @@
 import assert from "node:assert/strict";
 import { afterEach, beforeEach, test } from "node:test";
 import { attempt, run } from "../../lib/run";
-import { kubectl, namespace } from "../support/cloud";
+import { inController, vsctl } from "../support/ovn";
 
 /* ovn-uplinks.sh on the node's Open vSwitch, with bridges and interfaces that the cloud does not use. */
 
-const inController = ["exec", "-n", namespace, "daemonset/ovn-controller", "-c", "controller", "--"];
 const interfaces = ["uplink1", "uplink2", "uplink3"];
 const nodeAddress = "192.0.2.7";
 
 const ip = (command: string) => run("ip", command.split(" "));
-const vsctl = (...args: string[]) =>
-  kubectl(...inController, "ovs-vsctl", "--db=unix:/run/openvswitch/db.sock", ...args);
 const ports = async (bridge: string) => (await vsctl("list-ports", bridge)).match(/\S+/g) ?? [];
 
 /** Takes BRIDGE:INTERFACE. */

@@ -10,3 +10,9 @@ const client =
 
 export const nbctl = client("nb");
 export const sbctl = client("sb");
+
+/** kubectl's arguments to run a command beside the Open vSwitch of a cloud with one node. */
+export const inController = ["exec", "-n", namespace, "daemonset/ovn-controller", "-c", "controller", "--"];
+
+export const vsctl = (...args: string[]) =>
+  kubectl(...inController, "ovs-vsctl", "--db=unix:/run/openvswitch/db.sock", ...args);

@@ -2,7 +2,7 @@ import { environmentName } from "../../service/configuration";
 import { type Pod, type Workload, wsgi } from "../../service/description";
 import { nodeIdentity, withNodeCertificate } from "../../service/node-ca";
 import { connectedTo } from "../../service/pod-values";
-import { environment, PROGRAMS, pythonCommand } from "../../service/program";
+import { environment, noClients, PROGRAMS, programs, pythonCommand } from "../../service/program";
 import { agentNodes } from "../ovn/agent-nodes";
 import { ovnClient, withOvnAddresses } from "../ovn/ovn-client";
 import { identityVolume, openvswitchFolder, ovnIdentity, ovnPorts } from "../ovn/access";
@@ -21,6 +21,7 @@ const withFiles = files.map((file) => `--config-file=/etc/neutron/${file}`);
 export function neutronWorkloads(args: NeutronSurroundings): Record<string, Workload> {
   const common = { files, ...ovnClient(args.ovn) };
   const port = { port: endpoints.api.port, health: "/healthcheck" };
+  const leave = pythonCommand("hash_ring.py", ...noClients(endpoints.api.port));
   if (args.release < "2025.1")
     return {
       // Not uwsgi, which Neutron's OVN only works under since 2025.1 (https://launchpad.net/bugs/1912359). It has a process
@@ -28,6 +29,7 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
       api: {
         ...common,
         ...port,
+        leave,
         portOption: "bind_port",
         requests: (workers) => workers * requestsPerWorker,
         command: () =>
@@ -38,11 +40,12 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
           ),
       },
     };
-  const application =
-    args.release < "2026.2" ? "neutron.cmd.server:main_api_uwsgi" : "neutron.wsgi.api:application=";
+  const application = args.release < "2026.2" ? "neutron_api:from_factory" : "neutron_api:from_module";
   const api = wsgi(application, {
     ...common,
     ...port,
+    leave,
+    volumes: { ...common.volumes, programs: programs("neutron_api.py") },
     // Each worker registers in the table ovn_hash_ring.
     stateless: false,
     replicaReads: { neutron: "all" },

@@ -265,6 +265,8 @@ spec:
             preStop:
               exec:
                 command:
+                  - /var/lib/openstack/bin/python
+                  - /programs/hash_ring.py
                   - sh
                   - /programs/no-clients.sh
                   - "9696"
@@ -433,7 +435,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-api-programs-a7c8d8e2fa69
+                  name: neutron-api-programs-5934ac6300ee
         - emptyDir: {}
           name: state
 ---
@@ -1120,7 +1122,7 @@ spec:
               - configMap:
                   name: neutron-register-programs-5d31cb2d3e96
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-a7c8d8e2fa69
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-5934ac6300ee
 apiVersion: v1
 data:
   answers.py: |
@@ -1203,10 +1205,66 @@ data:
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
-  neutron_server.py: |
-    """Runs neutron-server (until 2024.2) so that it reads chunked request bodies.
+  hash_ring.py: |
+    """Lets a pod of the API stop without losing OVN events.
 
-    eventlet decodes them but does not set `wsgi.input_terminated`, without which WebOb takes a body of unknown length as empty.
+    Each worker handles the events that a hash ring assigns to it, and caches the ring for up to a minute. Nobody handles those of a
+    stopped worker meanwhile, so their ports stay DOWN and their instances fail to boot. A pod therefore leaves the ring first, and
+    keeps handling its share until all workers have noticed.
+
+    Usage: hash_ring.py COMMAND...    the preStop hook: leaves the ring, then runs COMMAND
+    """
+
+    import os
+    import socket
+    import sys
+    import time
+    import types
+    from typing import Any
+
+    import sqlalchemy
+
+    CACHE_SECONDS = 5
+
+
+    def patch_workers() -> None:
+        # Not at the top: the hook has no time to load Neutron.
+        from neutron.common.ovn import constants
+        from neutron.db import ovn_hash_ring_db
+        from neutron_lib.plugins import directory
+
+        get_active_nodes = ovn_hash_ring_db.get_active_nodes
+
+        def with_own_node(context: Any, _interval: int, group: str, from_host: bool = False) -> list[Any]:
+            # A starting worker passes the cache's timeout, which is now shorter than the time between heartbeats.
+            nodes = get_active_nodes(context, constants.HASH_RING_NODES_TIMEOUT, group, from_host)
+            own = directory.get_plugin().mechanism_manager.mech_drivers["ovn"].obj.node_uuid
+            if own is None or any(node.node_uuid == own for node in nodes):
+                return nodes
+            return [*nodes, types.SimpleNamespace(node_uuid=own, updated_at=None)]
+
+        constants.HASH_RING_CACHE_TIMEOUT = CACHE_SECONDS
+        ovn_hash_ring_db.get_active_nodes = with_own_node
+
+
+    def leave() -> None:
+        """Heartbeats only update rows, so the workers do not rejoin."""
+        timeouts = {"connect_timeout": 5, "read_timeout": 5}
+        with sqlalchemy.create_engine(os.environ["OS_DATABASE__CONNECTION"], connect_args=timeouts).begin() as database:
+            database.execute(sqlalchemy.text("DELETE FROM ovn_hash_ring WHERE hostname = :pod"), {"pod": socket.gethostname()})
+        time.sleep(CACHE_SECONDS)
+
+
+    if __name__ == "__main__":
+        try:
+            leave()
+        finally:
+            # Requests must drain even if the database is down.
+            os.execvp(sys.argv[1], sys.argv[1:])
+  neutron_server.py: |
+    """Runs neutron-server (until 2024.2) so that it reads chunked request bodies, and with the workers of hash_ring.py.
+
+    eventlet decodes such bodies but does not set `wsgi.input_terminated`, without which WebOb takes a body of unknown length as empty.
 
     Usage: neutron_server.py NEUTRON-SERVER OPTION...
     """
@@ -1219,6 +1277,7 @@ data:
     # First: it monkey-patches the standard library.
     import neutron.cmd.eventlet  # noqa: F401
     from eventlet.wsgi import HttpProtocol
+    import hash_ring
     # isort: on
 
     get_environ = HttpProtocol.get_environ
@@ -1234,6 +1293,7 @@ data:
     HttpProtocol.get_environ = get_terminated_environ
 
     if __name__ == "__main__":
+        hash_ring.patch_workers()
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
   no-clients.sh: |
@@ -1340,7 +1400,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-api-programs-a7c8d8e2fa69
+  name: neutron-api-programs-5934ac6300ee
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-4ab3f11331a2

@@ -1,6 +1,6 @@
-"""Runs neutron-server (until 2024.2) so that it reads chunked request bodies.
+"""Runs neutron-server (until 2024.2) so that it reads chunked request bodies, and with the workers of hash_ring.py.
 
-eventlet decodes them but does not set `wsgi.input_terminated`, without which WebOb takes a body of unknown length as empty.
+eventlet decodes such bodies but does not set `wsgi.input_terminated`, without which WebOb takes a body of unknown length as empty.
 
 Usage: neutron_server.py NEUTRON-SERVER OPTION...
 """
@@ -13,6 +13,7 @@ from typing import Any
 # First: it monkey-patches the standard library.
 import neutron.cmd.eventlet  # noqa: F401
 from eventlet.wsgi import HttpProtocol
+import hash_ring
 # isort: on
 
 get_environ = HttpProtocol.get_environ
@@ -28,5 +29,6 @@ def get_terminated_environ(self: HttpProtocol) -> dict[str, Any]:
 HttpProtocol.get_environ = get_terminated_environ
 
 if __name__ == "__main__":
+    hash_ring.patch_workers()
     del sys.argv[0]
     runpy.run_path(sys.argv[0], run_name="__main__")
