@@ -58,6 +58,7 @@ for (const file of [
   "services/related",
   "e2e/1-instance",
   "e2e/1-least-privilege",
+  "e2e/4-neutron-rollout",
 ])
   test(`${file} passes on ${release}`, async (context) => {
     const args = ["--import=tsx", "--test", "--test-reporter=spec", `test/${file}.test.ts`];
