@@ -159,12 +159,12 @@ for (const stack of stacks) {
   test(`${stack}: a pod that ends takes no new requests and finishes those that it has`, () => {
     for (const { title, spec } of serving) {
       const { sleep, exec } = spec.containers[0].lifecycle.preStop;
-      if (exec)
+      if (title === "Deployment neutron-api")
         assert.match(
           exec.command.join(" "),
-          /^(\S+ \/programs\/hash_ring\.py )?sh \/programs\/no-clients\.sh \d+$/,
-          title,
+          /^\S+ \/programs\/hash_ring\.py sh \/programs\/no-clients\.sh \d+$/,
         );
+      else if (exec) assert.match(exec.command.join(" "), /^sh \/programs\/no-clients\.sh \d+$/, title);
       else assert.ok(sleep.seconds > 0, title);
       assert.ok(spec.terminationGracePeriodSeconds >= (sleep?.seconds ?? 5) + 30, title);
     }
