@@ -3,7 +3,7 @@ import { deferred } from "../lib/deferred";
 import { type Footprint, footprintOf } from "../settings/footprints";
 import type { Settings } from "../settings/schema";
 import { checkTogether } from "../settings/together";
-import { awaitRollouts, type KubeObject } from "./chart";
+import { awaitRollouts, failUpdate, type KubeObject } from "./chart";
 import { bindCluster, type Target } from "./cluster/bind";
 import { cloudType } from "./cluster/deployed";
 import { guardDestroy } from "./cluster/destroy-guard";
@@ -49,7 +49,7 @@ export class Cloud extends pulumi.ComponentResource {
     const { provider, target } = bindCluster(name, settings.moveToCluster, opts);
     // Every resource waits for the checks, so that a mistake stops the program before anything is applied.
     const declared = deferred<Declared>();
-    const checked = checkUpdate(name, spec, target, declared.promise, opts);
+    const checked = checkUpdate(name, spec, target, declared.promise, opts).catch(failUpdate);
     super(
       cloudType,
       name,
@@ -111,7 +111,10 @@ function transformations(
 ): pulumi.ResourceTransformation[] {
   return [
     refuseImpossibleChanges(() => checked.then((cluster) => (cluster ? fixedVolumes(cluster) : {}))),
-    awaitRollouts(async () => (await target).flags ?? []),
+    awaitRollouts(
+      async () => (await target).flags ?? [],
+      async () => (await checked)?.workloads ?? [],
+    ),
     handOverNodes(target, checked, declared),
     pullImages(settings),
     placePods(settings, priorityClassName),

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { UserError } from "../../lib/error";
 import { didYouMean } from "../../lib/nearest";
+import { failUpdate } from "./fail-update";
 import { groupOf, isBuiltIn, type KubeObject, stableName, WORKLOADS } from "./object";
 import { orderObjects, type Step, withoutOrderAnnotations } from "./order";
 import { type KubernetesResource, type ObjectArgs, registerObject } from "./register";
@@ -64,7 +65,10 @@ export class HelmChart extends pulumi.ComponentResource<ChartData> {
     _opts?: pulumi.ComponentResourceOptions,
     name = "",
   ): Promise<ChartData> {
-    const args = (inputs as Inputs)[ARGS];
+    return this.registerObjects(name, (inputs as Inputs)[ARGS]).catch(failUpdate);
+  }
+
+  private async registerObjects(name: string, args: HelmChartArgs): Promise<ChartData> {
     const objects = await renderChart({ ...args, releaseName: args.releaseName ?? name }, { parent: this });
     const autoscaled = autoscaledTest(objects);
     const resources = new Map<Step, KubernetesResource>();
@@ -128,7 +132,7 @@ export class HelmChart extends pulumi.ComponentResource<ChartData> {
         );
         if (found) return resources.get(found)!;
         const known = objects.filter((object) => object.kind === kind).map(stableName);
-        throw new UserError(`the chart has no ${kind} "${name}"${didYouMean(name, known)}`);
+        return failUpdate(new UserError(`the chart has no ${kind} "${name}"${didYouMean(name, known)}`));
       }),
     );
   }

@@ -1,4 +1,5 @@
 export { HelmChart, type HelmChartArgs } from "./chart";
+export { failUpdate } from "./fail-update";
 export type { Json, JsonObject, Values } from "./json";
 export type { JsonPatchOperation } from "./json-patch";
 export { DEFAULT_KUBE_VERSION, type KubeObject, STABLE_NAME, WORKLOADS } from "./object";

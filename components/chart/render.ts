@@ -37,14 +37,21 @@ export interface RenderArgs {
   apiVersions?: string[];
 }
 
-const renderings: Promise<unknown>[] = [];
+/** By run, because inline programs of the Automation API share a process. */
+const renderingsByRun = new WeakMap<object, Promise<unknown>[]>();
+
+function renderings(): Promise<unknown>[] {
+  const run = pulumi.runtime.getStackResource() ?? process;
+  if (!renderingsByRun.has(run)) renderingsByRun.set(run, []);
+  return renderingsByRun.get(run)!;
+}
 
 /**
  * Settles when every chart that the program has asked for is rendered and patched, and `check` has passed, which is
  * called then, whether or not a chart has failed. What waits for it is not applied where one of them fails.
  */
 export async function allRendered(check: () => void = () => {}): Promise<void> {
-  const failed = (await Promise.allSettled(renderings)).find(({ status }) => status === "rejected");
+  const failed = (await Promise.allSettled(renderings())).find(({ status }) => status === "rejected");
   // First, for what is wrong with a chart is said by its component as well.
   check();
   if (failed) throw (failed as PromiseRejectedResult).reason;
@@ -53,10 +60,10 @@ export async function allRendered(check: () => void = () => {}): Promise<void> {
 /** Renders a chart by the Kubernetes provider, which asks no cluster, and applies patches and transformers. */
 export function renderChart(args: RenderArgs, options?: pulumi.InvokeOptions): Promise<KubeObject[]> {
   const rendering = render(args, options);
-  renderings.push(rendering);
+  renderings().push(rendering);
   // What is wrong with one chart is said when all are done, so that the end of the program hides no other's mistakes.
   return rendering.catch(async (error: unknown) => {
-    await Promise.allSettled(renderings);
+    await Promise.allSettled(renderings());
     throw error;
   });
 }

@@ -4,6 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { messageOf, UserError } from "../../lib/error";
 import { withContext } from "../../lib/kube-context";
 import { kubectlWith } from "../../lib/kubectl";
+import { failUpdate } from "./fail-update";
 import type { KubeObject } from "./object";
 import { timeouts, WAIT_FOR } from "./wait";
 
@@ -17,35 +18,70 @@ const awaitedTypes = ["kubernetes:apps/v1:Deployment", "kubernetes:apps/v1:State
  * Once per program, on the component that all objects are children of.
  *
  * @param flags select kubectl's cluster. Default: the current context of KUBECONFIG.
+ * @param existing the cluster's workloads before the update, whose unfinished rollouts are awaited too
  */
 export function awaitRollouts(
   flags: () => Promise<string[]> = async () => [],
+  existing: () => Promise<KubeObject[]> = async () => [],
 ): pulumi.ResourceTransformation {
+  const updated = new Map<string, KubeObject>();
   // Hooks do not receive their resource's options.
   const updateTimeouts = new Map<string, string | undefined>();
   const wait = async (workload: KubeObject): Promise<void> => {
     const timeout = updateTimeouts.get(keyOf(workload)) ?? timeouts(workload)!.update!;
     await awaitRollout(workload, timeout, await flags());
   };
-  const hook = new pulumi.ResourceHook("pods-are-replaced", async ({ newInputs }) => {
-    const workload = newInputs as KubeObject;
-    if (isAwaited(workload)) await wait(workload);
+  const waitIfRolling = async (urn: string, key: string): Promise<void> => {
+    const workload =
+      updated.get(urn) ?? (await existing()).find((one) => keyOf(one) === key && isRolling(one));
+    if (workload && isAwaited(workload)) await wait(workload);
+  };
+  // It must not wait. During an after hook, the engine holds a lock that each checkpoint needs, so no other step can start or end
+  // (UpdateStep.Apply and SerializeResource, in 3.277).
+  const hook = new pulumi.ResourceHook("pods-are-replaced", ({ urn, newInputs }) => {
+    updated.set(urn, newInputs as KubeObject);
   });
-  // Pulumi records a change before that hook runs, so an update that is repeated after a failure or a kill skips it.
+  // No annotation lets a contract migration run under old pods.
   const guard = new pulumi.ResourceHook("rollouts-are-complete", async ({ newInputs }) => {
     for (const deployment of await deploymentsOf(newInputs as KubeObject, await flags()))
       await wait(deployment);
   });
-  return ({ type, props, opts }) => {
+  return ({ resource, type, props, opts }) => {
     if (isContractMigration(props)) {
       const beforeCreate = [...(opts.hooks?.beforeCreate ?? []), guard];
       return { props, opts: { ...opts, hooks: { ...opts.hooks, beforeCreate } } };
     }
     if (!awaitedTypes.includes(type)) return undefined;
-    updateTimeouts.set(keyOf(props), opts.customTimeouts?.update);
+    const key = keyOf(props);
+    updateTimeouts.set(key, opts.customTimeouts?.update);
+    if (!pulumi.runtime.isDryRun()) delayDependents(resource, (urn) => waitIfRolling(urn, key));
     const afterUpdate = [...(opts.hooks?.afterUpdate ?? []), hook];
     return { props, opts: { ...opts, hooks: { ...opts.hooks, afterUpdate } } };
   };
+}
+
+/**
+ * The SDK registers a resource once it has the URNs of its dependencies. If `until` rejects, those dependents are left as they are,
+ * and the program fails before the update deletes anything.
+ */
+function delayDependents(resource: pulumi.Resource, until: (urn: string) => Promise<void>): void {
+  // An inline program would otherwise end before a rollout without dependents.
+  const release = pulumi.runtime.rpcKeepAlive();
+  // The constructor sets the URN after it has run the transformations.
+  queueMicrotask(() => {
+    const urn = resource.urn.apply(async (urn) => {
+      await until(urn).catch(failUpdate).finally(release);
+      return urn;
+    });
+    Object.assign(resource, { urn });
+  });
+}
+
+/** Unlike `kubectl rollout status`, this ignores pods that became unready after their rollout, as on a lost node. */
+function isRolling({ kind, status = {} }: KubeObject): boolean {
+  if (kind === "StatefulSet") return status.currentRevision !== status.updateRevision;
+  const conditions: { type: string; reason: string }[] = status.conditions ?? [];
+  return conditions.some(({ type, reason }) => type === "Progressing" && reason !== "NewReplicaSetAvailable");
 }
 
 const keyOf = ({ kind, metadata }: Partial<KubeObject>): string =>
@@ -71,6 +107,8 @@ function isAwaited({ metadata: { annotations = {} }, spec }: KubeObject): boolea
 async function awaitRollout(workload: KubeObject, timeout: string, flags: string[]): Promise<void> {
   const name = `${workload.kind.toLowerCase()}/${workload.metadata.name}`;
   const status = ["rollout", "status", name, `--namespace=${workload.metadata.namespace}`];
+  // Pulumi already shows the workload as updated. An ephemeral message stays out of the summary.
+  void pulumi.log.info(`waiting for the rollout of ${name}`, undefined, undefined, true);
   try {
     await execute("kubectl", [...(await withContext(flags)), ...status, `--timeout=${timeout}`]);
   } catch (error) {

@@ -87,12 +87,12 @@ async function checkBackends({ settings }: Spec, services: Services, kubectl: Ku
 async function checkPlacement(
   { settings }: Spec,
   services: Services,
-  { nodes }: Cluster,
+  cluster: Cluster,
   kubectl: Kubectl,
   { transformations = [], transforms = [] }: pulumi.ComponentResourceOptions,
 ): Promise<Finding[]> {
   const rendered = objectsOf(services).map((object) => placed(object, settings, priorityClassName));
-  const findings = await placementFindings(nodes, rendered, kubectl);
+  const findings = await placementFindings(cluster, rendered, kubectl);
   if (findings.length === 0 || transformations.length + transforms.length === 0) return findings;
   // They run after this check, and may add the missing selectors or tolerations.
   void pulumi.log.warn(`unless the program's transformations place these pods: ${textOf(findings)}`);

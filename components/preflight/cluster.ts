@@ -44,6 +44,8 @@ export interface Cluster {
   migrations: Migration[];
   /** Those in the namespace of the services. */
   daemonSets?: KubeObject[];
+  /** Deployments and StatefulSets in all namespaces of the cloud. */
+  workloads?: KubeObject[];
   /** All Jobs of the cloud. */
   jobs?: KubeObject[];
   /** Names of the ready pods of OVN's databases. */
@@ -64,11 +66,13 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     json(kubectl, "get", "--raw=/version") as Promise<{ major: string; minor: string }>,
     json(kubectl, "get", "--raw=/apis").then(groupsIn),
   ]);
+  const namespaces = namespacesOf({ monitoring });
   const readNodes = items(kubectl, "nodes");
   const [
     nodes,
     domains,
     daemonSets,
+    workloads,
     kubeOvnControllers,
     volumes,
     storageClasses,
@@ -87,6 +91,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     readNodes,
     readClusterDomains(kubectl, readNodes),
     items(kubectl, "daemonsets", "--all-namespaces"),
+    Promise.all(namespaces.map((name) => items(kubectl, "deployments,statefulsets", `--namespace=${name}`))),
     apis.includes("kubeovn.io")
       ? items(
           kubectl,
@@ -98,7 +103,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     roles.controlPlane.labels ? items(kubectl, "persistentvolumes") : [],
     items(kubectl, "storageclasses"),
     items(kubectl, "persistentvolumeclaims", "--namespace=openstack"),
-    Promise.all(namespacesOf({ monitoring }).map((namespace) => imagesIn(kubectl, namespace))),
+    Promise.all(namespaces.map((namespace) => imagesIn(kubectl, namespace))),
     apis.includes("gateway.networking.k8s.io") ? items(kubectl, "gatewayclasses") : [],
     apis.includes("cert-manager.io")
       ? items(kubectl, "deployments", "--all-namespaces", `--selector=${certManager}`)
@@ -130,6 +135,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     secrets,
     migrations: migrationsOf(jobs.filter(isMigration)),
     daemonSets: daemonSets.filter(({ metadata }) => metadata.namespace === "openstack"),
+    workloads: workloads.flat(),
     jobs,
     ceph: [
       ...(await keyringFindings(settings, kubectl)),

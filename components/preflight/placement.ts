@@ -4,6 +4,7 @@ import type { KubeObject } from "../chart";
 import { lvmBackendOf, volumesByBackend } from "../openstack/cinder/backend-facts";
 import { isGatewayPod } from "../openstack/ovn/access";
 import { ABANDON } from "./backends";
+import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
 import { queryIn } from "./query";
 import { items } from "./read";
@@ -23,25 +24,20 @@ interface Update {
  * @param rendered the objects of the services and of OVN, with their tolerations
  */
 export async function placementFindings(
-  nodes: KubeObject[],
+  { nodes, daemonSets = [], workloads = [] }: Pick<Cluster, "nodes" | "daemonSets" | "workloads">,
   rendered: KubeObject[],
   kubectl: Kubectl,
 ): Promise<Finding[]> {
   // A service that is removed as a whole is meant to leave its nodes.
-  const services = ["nova", "neutron", "ovn", "cinder"].filter((name) =>
-    rendered.some(({ metadata }) => metadata.labels?.["app.kubernetes.io/name"] === name),
-  );
-  if (services.length === 0) return [];
-  const running = await items(
-    kubectl,
-    "daemonsets,deployments,statefulsets",
-    "--namespace=openstack",
-    `--selector=app.kubernetes.io/name in (${services.join()})`,
-  );
+  const services = new Set(rendered.map(serviceOf));
+  const running = [...daemonSets, ...workloads].filter((workload) => services.has(serviceOf(workload)));
   const update = { nodes, running, rendered, kubectl };
   const checks = [strandedInstances(update), strandedRouters(update), strandedVolumes(update)];
   return (await Promise.all(checks)).flat();
 }
+
+const serviceOf = ({ metadata }: KubeObject): string | undefined =>
+  metadata.labels?.["app.kubernetes.io/name"];
 
 /** What an instance needs on its node -> the DaemonSets of which one provides it. */
 export const agents: Record<string, RegExp> = {

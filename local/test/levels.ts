@@ -40,6 +40,7 @@ export type Level = keyof typeof levels;
 export const standardSet = [
   "lint",
   "test/unit/",
+  "test/plugins/inline-program.test.ts",
   "test/plugins/oidc-proxy.test.ts",
   "test/golden/stacks.test.ts",
   "test/golden/invariants.test.ts",

@@ -1,16 +1,20 @@
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import * as mocks from "@pulumi/pulumi/runtime/mocks";
 import { awaitRollouts } from "../../../components/chart";
+import { deferred } from "../../../lib/deferred";
 
 const { PATH } = process.env;
 let folder: string;
 let asked: string;
 let transform: pulumi.ResourceTransformation;
+let existing: any[] = [];
 
 before(async () => {
   folder = mkdtempSync(join(tmpdir(), "genestack-rollout-"));
@@ -26,28 +30,57 @@ before(async () => {
   MockMonitor.prototype.registerResourceHook = (_: unknown, done: (error: null, reply: object) => void) =>
     done(null, {});
   await pulumi.runtime.setMocks({ newResource: ({ name }) => ({ id: name, state: {} }), call: () => ({}) });
-  transform = awaitRollouts();
+  transform = awaitRollouts(undefined, async () => existing);
 });
 after(() => {
   process.env.PATH = PATH;
   rmSync(folder, { recursive: true });
 });
 
-/** Runs the hooks of an updated workload, and returns kubectl's arguments if it was called. */
-async function update(kind: string, spec = {}, metadata = {}, opts = {}) {
+const workload = (kind: string, spec = {}, metadata = {}) => ({
+  apiVersion: "apps/v1",
+  kind,
+  metadata: { name: "it", namespace: "ns", ...metadata },
+  spec,
+});
+
+/** Waits for a workload as its dependents do, and returns kubectl's arguments if it was called. */
+async function register(props: any, isChanged: boolean, opts = {}) {
   rmSync(asked, { force: true });
-  const newInputs = {
-    apiVersion: "apps/v1",
-    kind,
-    metadata: { name: "it", namespace: "ns", ...metadata },
-    spec,
-  };
-  const given = { type: `kubernetes:apps/v1:${kind}`, props: newInputs as object, opts };
-  const hooks = transform(given as pulumi.ResourceTransformationArgs)?.opts.hooks?.afterUpdate ?? [];
-  for (const hook of hooks as pulumi.ResourceHook[])
-    await hook.callback({ newInputs } as unknown as pulumi.ResourceHookArgs);
+  const urn = randomUUID();
+  const step = deferred<string>();
+  const resource = { urn: { apply: (callback: any) => step.promise.then(callback) } };
+  const given: any = { resource, type: `kubernetes:apps/v1:${props.kind}`, props, opts };
+  const hooks: any[] = transform(given)?.opts.hooks?.afterUpdate ?? [];
+  if (isChanged) for (const hook of hooks) await hook.callback({ urn, newInputs: props });
+  await setImmediate();
+  assert.ok(!existsSync(asked), "waiting in the hook stops the whole update");
+  step.resolve(urn);
+  await resource.urn;
   return existsSync(asked) ? readFileSync(asked, "utf8").trim() : undefined;
 }
+
+const update = (kind: string, spec = {}, metadata = {}, opts = {}) =>
+  register(workload(kind, spec, metadata), true, opts);
+
+test("An unchanged workload is awaited only if its last rollout is unfinished", async () => {
+  const waits = async (kind: string, status: object, metadata = {}) => {
+    existing = [{ ...workload(kind, {}, metadata), status }];
+    return (await register(workload(kind), false)) !== undefined;
+  };
+  const progressing = (reason: string) => ({
+    readyReplicas: 0,
+    conditions: [{ type: "Progressing", reason }],
+  });
+  const failed = progressing("ProgressDeadlineExceeded");
+  assert.equal(await waits("Deployment", progressing("NewReplicaSetAvailable")), false);
+  assert.equal(await waits("Deployment", progressing("ReplicaSetUpdated")), true);
+  assert.equal(await waits("Deployment", failed), true);
+  assert.equal(await waits("Deployment", failed, { name: "another" }), false);
+  assert.equal(await waits("Deployment", failed, { annotations: { "pulumi.com/skipAwait": "true" } }), false);
+  assert.equal(await waits("StatefulSet", { currentRevision: "a", updateRevision: "b" }), true);
+  assert.equal(await waits("StatefulSet", { currentRevision: "b", updateRevision: "b" }), false);
+});
 
 test("An update waits for the rollouts of Deployments and StatefulSets", async () => {
   assert.equal(await update("Deployment"), "rollout status deployment/it --namespace=ns --timeout=15m");

@@ -27,15 +27,15 @@ const baseWith = (name: string, pod: object) => [...without(name), changed(name,
 /** Node a has three instances and the LVM backend's pod, and b is empty. */
 async function refusals(rendered: any[], options: any = {}) {
   const { running = base, nodes = [node("a"), node("b")], rows = "None\t4\na\t3\n" } = options;
-  const kubectl = async (verb: string, kinds: string, _namespace: string, selector: string) => {
+  const kubectl = async (verb: string) => {
     if (verb === "exec") return rows ?? Promise.reject(new Error("no pod is running"));
-    if (kinds === "pods") return JSON.stringify({ items: [{ spec: { nodeName: "a" } }] });
-    const items = running.filter(({ metadata }) =>
-      selector.includes(metadata.labels["app.kubernetes.io/name"]),
-    );
-    return JSON.stringify({ items });
+    return JSON.stringify({ items: [{ spec: { nodeName: "a" } }] });
   };
-  return (await placementFindings(nodes, rendered, kubectl)).map(({ what }) => what);
+  const daemonSets = running.filter(({ kind }) => kind === "DaemonSet");
+  const workloads = running.filter(({ kind }) => kind !== "DaemonSet");
+  return (await placementFindings({ nodes, daemonSets, workloads }, rendered, kubectl)).map(
+    ({ what }) => what,
+  );
 }
 
 const stranded = (agent: string) => [`the update removes ${agent} from nodes with instances (3): a`];
