@@ -50,7 +50,7 @@ table ip ${network.bridge} {
 `;
 
 /** Devices of an Open vSwitch in user space, which outlive it; br-ex is where servers are reached (settings/footprints.ts). */
-const ofOpenvswitch = ["ovs-netdev", "br-ex", "br-int", "o-hm0"];
+const ofOpenvswitch = ["ovs-netdev", "br-ex", "br-int", "br-metal", "o-hm0"];
 
 /** Takes away what `makeBridge` made, and the bridges of a node that is the machine itself: its pods' and its servers'. */
 export async function removeNetwork(): Promise<void> {
