@@ -227,6 +227,7 @@ export interface Workload
       | "clients"
       | "ownAddresses"
       | "public"
+      | "shareProcessNamespace"
       | "beside"
       | "sidecars"
     > {

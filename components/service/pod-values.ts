@@ -136,6 +136,7 @@ export function workloadValues(
     ...{ minReadySeconds, datagrams, clients, ownAddresses, public: workload.public },
     ...{ proxy, alive, peerPort: workload.peerPort },
     ...{ beside, sidecars },
+    shareProcessNamespace: workload.shareProcessNamespace,
     ...(workload.stateless || workload.accounts === false ? {} : { stateful: true, restore: around.restore }),
     nodePort: exposure?.nodePort,
     route: gateway && {

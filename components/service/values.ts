@@ -159,6 +159,10 @@ const workload = pod.extend({
     })
     .optional()
     .describe("Runs proxyImage as a sidecar in front of the process."),
+  shareProcessNamespace: z
+    .literal(true)
+    .optional()
+    .describe("For a process that cannot be PID 1, because it has no SIGTERM handler or leaves orphans."),
   ownAddresses: z
     .literal(true)
     .optional()

@@ -16,6 +16,9 @@ tolerations:
   - { key: node.kubernetes.io/{{ . }}, operator: Exists, effect: NoExecute, tolerationSeconds: 60 }
   {{- end }}
 {{- end }}
+{{- if $pod.shareProcessNamespace }}
+shareProcessNamespace: true
+{{- end }}
 {{- with $pod.host }}
 {{- if .network }}
 hostNetwork: true

@@ -136,6 +136,8 @@ export function metadataAgent(
     ],
     nodes: agentNodes(args),
     host: { network: true },
+    // As PID 1, it would ignore SIGTERM, and keep a zombie HAProxy for each network that leaves the node.
+    shareProcessNamespace: true,
     // Namespaces outlive the pod that made them: Kubernetes lets only privileged containers share mounts with the node.
     privileges: { user: 0, privileged: true },
     checks: connectedTo(hostOf(southbound), nodeCertificates ? rbacPort : ovnPorts.sb.clients),

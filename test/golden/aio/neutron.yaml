@@ -134,6 +134,7 @@ spec:
         seccompProfile:
           type: Unconfined
       serviceAccountName: neutron
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       volumes:
         - emptyDir: {}

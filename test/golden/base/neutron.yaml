@@ -136,6 +136,7 @@ spec:
         seccompProfile:
           type: Unconfined
       serviceAccountName: neutron
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       volumes:
         - emptyDir: {}
