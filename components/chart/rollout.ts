@@ -32,9 +32,9 @@ export function awaitRollouts(
     await awaitRollout(workload, timeout, await flags());
   };
   const waitIfRolling = async (urn: string, key: string): Promise<void> => {
-    const workload =
-      updated.get(urn) ?? (await existing()).find((one) => keyOf(one) === key && isRolling(one));
-    if (workload && isAwaited(workload)) await wait(workload);
+    const unfinished = (await existing()).find((one) => keyOf(one) === key && isRolling(one));
+    const workload = updated.get(urn) ?? unfinished;
+    if (workload && isAwaited(workload)) await wait({ ...workload, status: unfinished?.status });
   };
   // It must not wait. During an after hook, the engine holds a lock that each checkpoint needs, so no other step can start or end
   // (UpdateStep.Apply and SerializeResource, in 3.277).
@@ -78,10 +78,16 @@ function delayDependents(resource: pulumi.Resource, until: (urn: string) => Prom
 }
 
 /** Unlike `kubectl rollout status`, this ignores pods that became unready after their rollout, as on a lost node. */
-function isRolling({ kind, status = {} }: KubeObject): boolean {
+function isRolling(workload: KubeObject): boolean {
+  const { kind, status = {} } = workload;
   if (kind === "StatefulSet") return status.currentRevision !== status.updateRevision;
-  const conditions: { type: string; reason: string }[] = status.conditions ?? [];
-  return conditions.some(({ type, reason }) => type === "Progressing" && reason !== "NewReplicaSetAvailable");
+  const progress = progressOf(workload);
+  return progress !== undefined && progress !== "NewReplicaSetAvailable";
+}
+
+function progressOf({ status }: KubeObject): string | undefined {
+  const conditions: { type: string; reason: string }[] = status?.conditions ?? [];
+  return conditions.find(({ type }) => type === "Progressing")?.reason;
 }
 
 const keyOf = ({ kind, metadata }: Partial<KubeObject>): string =>
@@ -106,11 +112,17 @@ function isAwaited({ metadata: { annotations = {} }, spec }: KubeObject): boolea
 
 async function awaitRollout(workload: KubeObject, timeout: string, flags: string[]): Promise<void> {
   const name = `${workload.kind.toLowerCase()}/${workload.metadata.name}`;
-  const status = ["rollout", "status", name, `--namespace=${workload.metadata.namespace}`];
+  const target = [name, `--namespace=${workload.metadata.namespace}`];
+  const status = ["rollout", "status", ...target];
+  const kubectl = async (...args: string[]): Promise<unknown> =>
+    execute("kubectl", [...(await withContext(flags)), ...args, `--timeout=${timeout}`]);
   // Pulumi already shows the workload as updated. An ephemeral message stays out of the summary.
   void pulumi.log.info(`waiting for the rollout of ${name}`, undefined, undefined, true);
   try {
-    await execute("kubectl", [...(await withContext(flags)), ...status, `--timeout=${timeout}`]);
+    // `rollout status` would fail at once, and end the update before it has applied what these pods lack.
+    if (progressOf(workload) === "ProgressDeadlineExceeded")
+      await kubectl("wait", ...target, "--for=condition=Progressing");
+    await kubectl(...status);
   } catch (error) {
     throw new UserError(`the rollout of ${name} did not finish`, {
       why: (error as { stderr?: string }).stderr?.trim() || messageOf(error),

@@ -135,6 +135,28 @@ test("Until a failed rollout finishes, every update fails, and neither changes i
     assert.deepEqual([await exists("old"), await exists("dependent")], [false, true]);
   }));
 
+/** A Deployment that stalls after five seconds without that ConfigMap. */
+function stalling(flag) {
+  const { spec, ...rest } = deployment("", "stalling");
+  spec.template.spec = podSpec("exec sleep infinity", { envFrom: [{ configMapRef: { name: flag } }] });
+  return { ...rest, spec: { ...spec, progressDeadlineSeconds: 5 }, timeout: "3m" };
+}
+
+test("An update can supply what a Deployment lacks after its progress deadline", () =>
+  onCluster(async ({ up }) => {
+    const target = ["deployment/stalling", "-n", namespace];
+    const app = stalling("needed");
+    await kubectl("create", "configmap", "needed", "-n", namespace);
+    await up({ objects: [app] });
+    // A rollout that stalls outside of an update, so that the provider has no reason to wait for it.
+    await kubectl("delete", "configmap/needed", "-n", namespace);
+    await kubectl("rollout", "restart", ...target);
+    await kubectl("wait", ...target, "--for=condition=Progressing=false", "--timeout=60s");
+    const fix = [slowJob("before-fix", 0), configMap("needed", {}, { afterPrevious: true })];
+    await up({ objects: [app, ...fix] });
+    await kubectl("rollout", "status", ...target, "--timeout=5s");
+  }));
+
 test("A step that fails during a rollout is reported, and leaves no process behind", () =>
   onCluster(async ({ up, fails }) => {
     await up(initial);

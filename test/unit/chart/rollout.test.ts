@@ -21,7 +21,7 @@ before(async () => {
   asked = join(folder, "asked");
   writeFileSync(
     join(folder, "kubectl"),
-    `#!/bin/sh\necho "$@" >${asked}\ncase $3 in */stuck) echo timed out >&2; exit 1; esac\n`,
+    `#!/bin/sh\necho "$@" >>${asked}\ncase $3 in */stuck) echo timed out >&2; exit 1; esac\n`,
   );
   chmodSync(join(folder, "kubectl"), 0o755);
   process.env.PATH = `${folder}:${PATH}`;
@@ -80,6 +80,17 @@ test("An unchanged workload is awaited only if its last rollout is unfinished", 
   assert.equal(await waits("Deployment", failed, { annotations: { "pulumi.com/skipAwait": "true" } }), false);
   assert.equal(await waits("StatefulSet", { currentRevision: "a", updateRevision: "b" }), true);
   assert.equal(await waits("StatefulSet", { currentRevision: "b", updateRevision: "b" }), false);
+});
+
+test("A Deployment that is already past its progress deadline gets the whole timeout to recover", async () => {
+  const status = { conditions: [{ type: "Progressing", reason: "ProgressDeadlineExceeded" }] };
+  existing = [{ ...workload("Deployment"), status }];
+  for (const isChanged of [false, true])
+    assert.deepEqual((await register(workload("Deployment"), isChanged))!.split("\n"), [
+      "wait deployment/it --namespace=ns --for=condition=Progressing --timeout=15m",
+      "rollout status deployment/it --namespace=ns --timeout=15m",
+    ]);
+  existing = [];
 });
 
 test("An update waits for the rollouts of Deployments and StatefulSets", async () => {
