@@ -1,3 +1,5 @@
+{{/* A Job's name is a hash of this text, so Secret names go through toYaml, which quotes only those such as 123 or no. */}}
+
 {{/* The specification of all pods. Takes root, component, pod and main (the container's ports, probes and lifecycle). */}}
 {{- define "service.pod" -}}
 {{- $root := .root -}}
@@ -124,7 +126,7 @@ env:
   - name: {{ .name }}
     {{- if .secret }}
     valueFrom:
-      secretKeyRef: { name: {{ .secret }}, key: {{ .key }} }
+      secretKeyRef: { name: {{ toYaml .secret }}, key: {{ toYaml .key }} }
     {{- else if .field }}
     valueFrom:
       fieldRef: { fieldPath: {{ .field }} }
@@ -178,7 +180,7 @@ volumeClaimTemplates:
     spec:
       accessModes: [ReadWriteOnce]
       {{- with .storageClass }}
-      storageClassName: {{ . }}
+      storageClassName: {{ . | quote }}
       {{- end }}
       resources:
         requests: { storage: {{ .size }} }
@@ -202,7 +204,7 @@ projected:
     {{- end }}
 {{- else if .secret -}}
 secret:
-  secretName: {{ .secret }}
+  secretName: {{ toYaml .secret }}
   {{- if .optional }}
   optional: true
   {{- end }}

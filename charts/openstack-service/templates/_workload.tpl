@@ -176,7 +176,7 @@ affinity:
             {{- end }}
             {{- range $nodes.without }}
             {{- range $key, $value := . }}
-            - { key: {{ $key }}, operator: NotIn, values: [{{ $value | quote }}] }
+            - { key: {{ $key | quote }}, operator: NotIn, values: [{{ $value | quote }}] }
             {{- end }}
             {{- end }}
         {{- end }}

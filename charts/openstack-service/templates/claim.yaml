@@ -15,7 +15,7 @@ metadata:
 spec:
   accessModes: [{{ $claim.accessMode }}]
   {{- with $claim.storageClass }}
-  storageClassName: {{ . }}
+  storageClassName: {{ . | quote }}
   {{- end }}
   resources:
     requests: { storage: {{ $claim.size }} }

@@ -36,7 +36,7 @@ spec:
       {{- with .namespace }}
       to:
         - namespaceSelector:
-            matchLabels: { kubernetes.io/metadata.name: {{ . }} }
+            matchLabels: { kubernetes.io/metadata.name: {{ . | quote }} }
       {{- end }}
       {{- with .blocks }}
       to:

@@ -60,10 +60,10 @@ metadata:
   labels: {{- include "service.labels" $context | nindent 4 }}
 spec:
   parentRefs:
-    - name: {{ .gateway.name }}
-      namespace: {{ .gateway.namespace }}
+    - name: {{ .gateway.name | quote }}
+      namespace: {{ .gateway.namespace | quote }}
       {{- with .gateway.listener }}
-      sectionName: {{ . }}
+      sectionName: {{ . | quote }}
       {{- end }}
   hostnames: [{{ .host }}]
   rules:
