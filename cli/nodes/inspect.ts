@@ -4,7 +4,7 @@ import { didYouMean } from "../../lib/nearest";
 import { list } from "../kubectl";
 import { gatewayPorts, isGateway } from "./gateways";
 import { agentPods, isReady, lvmBackends, outdated } from "./kubernetes";
-import { planLabels } from "./labels";
+import { deselectedBy, planLabels } from "./labels";
 import type { Host, OpenStack } from "./openstack";
 
 /** Everything that a plan depends on. A command stores no progress: it continues from what it finds. */
@@ -17,7 +17,12 @@ export interface NodeState extends Host {
   outdatedPods: KubeObject[];
   lvmBackends: string[];
   /** Undefined if its Node was deleted. */
-  labels?: ReturnType<typeof planLabels>;
+  labels?: LabelPlan;
+}
+
+interface LabelPlan extends ReturnType<typeof planLabels> {
+  /** The site's own DaemonSets that need these labels too. */
+  siteDaemonSets: string[];
 }
 
 export async function inspect(name: string, openstack: OpenStack): Promise<NodeState> {
@@ -37,6 +42,15 @@ export async function inspect(name: string, openstack: OpenStack): Promise<NodeS
     gatewayPorts: isRunning && isGateway(pods) ? await gatewayPorts(name) : undefined,
     outdatedPods: isRunning ? (await outdated(pods)).map((daemonSet) => pods[daemonSet]!) : [],
     lvmBackends: await lvmBackends(name),
-    labels: node && planLabels(await list("daemonsets,deployments,statefulsets"), node.metadata.labels ?? {}),
+    labels: node && (await inspectLabels(node)),
   };
+}
+
+async function inspectLabels(node: KubeObject): Promise<LabelPlan> {
+  const [workloads, foreign] = await Promise.all([
+    list("daemonsets,deployments,statefulsets"),
+    list("daemonsets", "--all-namespaces", "--selector=app.kubernetes.io/part-of!=genestack"),
+  ]);
+  const plan = planLabels(workloads, node.metadata.labels ?? {});
+  return { ...plan, siteDaemonSets: deselectedBy(plan.keys, node, foreign) };
 }

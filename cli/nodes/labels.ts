@@ -1,4 +1,5 @@
 import type { KubeObject } from "../../components/chart/object";
+import { canRunOn } from "../../components/preflight/scheduling";
 
 type Labels = Record<string, string>;
 
@@ -21,6 +22,9 @@ function matches({ spec }: KubeObject, labels: Labels): string[][] {
     .map((required) => required.map(({ key }) => key));
 }
 
+const without = (labels: Labels, keys: string[]): Labels =>
+  Object.fromEntries(Object.entries(labels).filter(([key]) => !keys.includes(key)));
+
 /** Which labels to remove from a node, and which agents would run on it even without them. */
 export function planLabels(
   workloads: KubeObject[],
@@ -35,10 +39,19 @@ export function planLabels(
   const keys = [...new Set([...of("nova-compute", labels), ...of("ovn-vswitchd", labels)].flat())].filter(
     (key) => !shared.includes(key) && !/(^|\.)(kubernetes|k8s)\.io\//.test(key),
   );
-  const left = Object.fromEntries(Object.entries(labels).filter(([key]) => !keys.includes(key)));
+  const left = without(labels, keys);
   return {
     keys,
     computeStays: of("nova-compute", left).length > 0,
     networkStays: of("ovn-vswitchd", left).length > 0,
   };
+}
+
+/** The DaemonSets whose pods Kubernetes deletes from a node that loses these labels, as NAMESPACE/NAME. */
+export function deselectedBy(keys: string[], node: KubeObject, daemonSets: KubeObject[]): string[] {
+  const labels = without(node.metadata.labels ?? {}, keys);
+  const unlabeled = { ...node, metadata: { ...node.metadata, labels } };
+  return daemonSets
+    .filter(({ spec: { template } }) => canRunOn(template.spec, node) && !canRunOn(template.spec, unlabeled))
+    .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
 }

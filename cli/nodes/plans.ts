@@ -15,7 +15,7 @@ export interface Plan {
   steps: Step[];
   /** With any of these, nothing is changed. */
   blockers: string[];
-  /** What the steps do not move. */
+  /** What the steps do not move, or affect outside the cloud. */
   warnings: string[];
 }
 
@@ -53,7 +53,7 @@ export const undrainPlan: Planner = (node, openstack) => {
 };
 
 export const removePlan: Planner = (node, openstack) => {
-  const { keys = [], computeStays, networkStays } = node.labels ?? {};
+  const { keys = [], siteDaemonSets = [], computeStays, networkStays } = node.labels ?? {};
   const steps: Step[] = [];
   if (keys.length > 0)
     steps.push({
@@ -82,6 +82,9 @@ export const removePlan: Planner = (node, openstack) => {
   return join(instancePlan(node, openstack), networkStays ? {} : gatewayPlan(node), volumePlan(node), {
     steps,
     blockers,
+    warnings: siteDaemonSets.map(
+      (name) => `DaemonSet ${name} also needs these labels, so Kubernetes deletes its pod from the node`,
+    ),
   });
 };
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { NodeState } from "../../../cli/nodes/inspect";
 import { lvmBackends } from "../../../cli/nodes/kubernetes";
-import { planLabels } from "../../../cli/nodes/labels";
+import { deselectedBy, planLabels } from "../../../cli/nodes/labels";
 import { drainPlan, removePlan, undrainPlan } from "../../../cli/nodes/plans";
 import { backend } from "../../../components/openstack/cinder/backends";
 import { run } from "./run";
@@ -22,7 +22,7 @@ const node: NodeState = {
   gatewayPorts: ["cr-lrp-1"],
   outdatedPods: [{ apiVersion: "v1", kind: "Pod", metadata: { name: "ovn-vswitchd-x" } }],
   lvmBackends: [],
-  labels: { keys: ["compute"], computeStays: false, networkStays: false },
+  labels: { keys: ["compute"], siteDaemonSets: [], computeStays: false, networkStays: false },
 };
 const openstack = async () => node;
 
@@ -124,4 +124,29 @@ test("Only the labels that select nothing but node agents are removed", () => {
     networkStays: true,
   });
   assert.equal(planLabels([workload("DaemonSet", "nova-compute", {})], labels).computeStays, true);
+});
+
+test("A removal warns of the site's DaemonSets that lose the node with its labels", () => {
+  const daemonSet = (name: string, spec: object): any => ({
+    metadata: { namespace: "site", name },
+    spec: { template: { spec } },
+  });
+  const needing = (...keys: string[]) => {
+    const nodeSelectorTerms = keys.map((key) => ({ matchExpressions: [{ key, operator: "Exists" }] }));
+    return {
+      affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } },
+    };
+  };
+  const labeled: any = { metadata: { name: node.name, labels: { compute: "yes", rack: "7" } } };
+  const siteDaemonSets = deselectedBy(["compute"], labeled, [
+    daemonSet("csi", { nodeSelector: { compute: "yes" } }),
+    daemonSet("cni", needing("compute")),
+    daemonSet("has-alternative", needing("compute", "rack")),
+    daemonSet("elsewhere", { nodeSelector: { compute: "yes", rack: "8" } }),
+    daemonSet("everywhere", {}),
+  ]);
+  assert.deepEqual(siteDaemonSets, ["site/csi", "site/cni"]);
+  const state = { ...node, labels: { ...node.labels!, siteDaemonSets } };
+  assert.match(removePlan(state, openstack).warnings.join(), /^DaemonSet site\/csi also needs .*site\/cni/);
+  assert.deepEqual(drainPlan(state, openstack).warnings, []);
 });
