@@ -15,11 +15,18 @@ export interface Access extends Pick<Pod, "env" | "volumes" | "host" | "privileg
 }
 
 /** What backends and stores are called, as are their groups of options. */
-export const storageName = z
+const storageName = z
   .string()
   .regex(
     /^[a-z][a-z0-9-]{0,24}[a-z0-9]$/,
     "2 to 26 lowercase letters, digits and dashes, starting with a letter, such as rbd or nfs-slow",
+  );
+
+/** @param groups those that the service's own options would replace */
+export const storageNameExcept = (...groups: string[]): z.ZodString =>
+  storageName.refine(
+    (name) => !groups.includes(name),
+    `other than ${groups.join(" or ")}: the service's configuration file has such a section`,
   );
 
 export const cephPool = z.strictObject({

@@ -30,8 +30,12 @@ const variable = (option: string) => environmentName("DEFAULT", option);
  */
 const atOnce = (mebibytes: number) => ({ backup_max_operations: Math.floor(768 / (3 * mebibytes)) });
 
-/** Undefined without backups. */
-export function backup(chosen: VolumeBackup, objectStorage?: string): Backup | undefined {
+/**
+ * Undefined without backups.
+ *
+ * @param backends the names of the volume backends
+ */
+export function backup(chosen: VolumeBackup, backends: string[], objectStorage?: string): Backup | undefined {
   switch (chosen.type) {
     case "none":
       return undefined;
@@ -74,7 +78,8 @@ export function backup(chosen: VolumeBackup, objectStorage?: string): Backup | u
         access: { egress: [80, 443, 8080, ...objectStorageEgress(objectStorage)] },
       };
     case "rbd": {
-      const { file, access } = ceph("cinder", "backup", chosen);
+      // The name is that of its Ceph configuration and keyring. No backend's name starts with a digit.
+      const { file, access } = ceph("cinder", backends.includes("backup") ? "0-backup" : "backup", chosen);
       return {
         options: {
           backup_driver: `${drivers}.ceph.CephBackupDriver`,

@@ -174,7 +174,7 @@ export function cinder({
   const made = Object.fromEntries(names.map((name) => [name, backend(name, backends[name]!)]));
   const caches = Object.values(made).some(({ cachesImages }) => cachesImages);
   const tenant = caches && keystone ? internalTenant(keystone.internalUrl) : undefined;
-  const target = backupTarget(backup, objectStorage);
+  const target = backupTarget(backup, names, objectStorage);
   const storage = together([
     ...Object.values(made).map(({ access }) => access),
     ...(target ? [target.access] : []),

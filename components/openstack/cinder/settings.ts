@@ -5,12 +5,15 @@ import { cephStorageName, nameClash, poolFor, secretUuidOf } from "../../service
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { Draft } from "../../service/definition";
 import { purgingSettings } from "../../service/settings";
-import { storageName } from "../../service/storage";
+import { storageNameExcept } from "../../service/storage";
 import { backendGroups, undeclaredBackends, type VolumeBackend, volumeBackend } from "./backends";
 import { type VolumeBackup, volumeBackup } from "./backup";
 
 export const cinderSettings = purgingSettings
-  .extend({ backends: z.record(storageName, volumeBackend).optional(), backup: volumeBackup.optional() })
+  .extend({
+    backends: z.record(storageNameExcept("nova", "barbican"), volumeBackend).optional(),
+    backup: volumeBackup.optional(),
+  })
   .default({});
 
 type Backends = Record<string, VolumeBackend>;

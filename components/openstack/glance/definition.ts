@@ -4,7 +4,7 @@ import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
 import { storeNeeds, storeSecret } from "../../service/needs";
 import { purgingSettings, sharedStorage, webServers } from "../../service/settings";
-import { storageName } from "../../service/storage";
+import { storageNameExcept } from "../../service/storage";
 import { imageStore, storeFacts, storeGroups, storesOf } from "./stores";
 import { upstream } from "./upstream";
 
@@ -15,7 +15,7 @@ export const endpoints = {
 const settings = purgingSettings
   .extend({
     storage: sharedStorage.optional(),
-    stores: z.record(storageName, imageStore).optional(),
+    stores: z.record(storageNameExcept("barbican"), imageStore).optional(),
     webServers,
   })
   .default({});

@@ -6,6 +6,7 @@ import {
   novaSettings,
   type NovaSpec,
   runsLibvirt,
+  wrongGroupNames,
   wrongGroupOptions,
 } from "./settings";
 import { upstream } from "./upstream";
@@ -25,6 +26,7 @@ export const nova = {
   upstream,
   backup: { disposable: ["nova-limits", "nova-node-certificates", "nova-node-ca"] },
   agentRoles: { nova: ["compute"] },
+  wrongSettings: wrongGroupNames,
   wrongOptions: wrongGroupOptions,
   check: checkVolumes,
   images: (spec) => (runsLibvirt(spec) ? [libvirtImageOf(spec.settings)] : []),

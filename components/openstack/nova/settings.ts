@@ -66,6 +66,12 @@ export function wrongGroupOptions({ settings }: Draft<NovaSpec>): string[] {
   );
 }
 
+/** The nova-compute of Ironic would replace that of such a group. */
+export const wrongGroupNames = ({ settings: { services, nova } }: Draft<NovaSpec>): string[] =>
+  services?.includes("ironic") && nova?.computeGroups?.ironic
+    ? ["genestack:nova.computeGroups.ironic: Ironic needs the name nova-compute-ironic; rename the group"]
+    : [];
+
 export function checkVolumes(spec: NovaSpec): void {
   if (spec.settings.footprint === "aio" || !spec.settings.services.includes("cinder")) return;
   const { driver } = computeOf(spec);
