@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { attempt } from "../../lib/run";
+import { serviceNames } from "../../settings/schema";
 import { kubectl } from "../support/cloud";
 import { objectsOf, previewSteps } from "../support/preview";
+import { userSecrets } from "../support/user-secrets";
 
 /**
  * Every object goes to the real API server, with the real CRDs and webhooks, as a dry run. Namespaced ones go to
@@ -18,9 +20,43 @@ before(async () => {
 });
 after(() => kubectl("delete", "namespace", "--wait=false", ...Object.values(namespaces)));
 
-for (const stack of ["aio", "base"])
-  test(`The API server accepts every object of ${stack}`, async () => {
-    const objects = objectsOf(await previewSteps(stack))
+/** The same entries under names of that length. */
+const lengthened = (entries: object, length: number) =>
+  Object.fromEntries(Object.entries(entries).map(([name, value]) => [name.padEnd(length, "x"), value]));
+
+const { keystone, glance, cinder, gnocchi, magnum } = userSecrets;
+const backends = {
+  ...cinder.backends,
+  lvm: { type: "lvm", volumeGroup: "cinder", nodes: { storage: "lvm" } },
+  nfs: { type: "nfs", shares: ["10.0.0.9:/volumes"] },
+};
+const longestNames = {
+  "genestack:services": serviceNames,
+  "genestack:imageRegistry": "genestack.local",
+  "genestack:release": "2026.1",
+  "genestack:nodeCertificates": true,
+  "genestack:internalTls": { issuer: "7200" },
+  "genestack:storageClass": "7200",
+  "genestack:gateway": { name: "on", namespace: "no", listener: "443" },
+  "genestack:keystone": {
+    domains: lengthened(keystone.domains, 64),
+    identityProviders: lengthened(keystone.identityProviders, 32),
+  },
+  "genestack:glance": { stores: lengthened(glance.stores, 26) },
+  "genestack:cinder": { ...cinder, backends: lengthened(backends, 26) },
+  "genestack:nova": { computeGroups: lengthened({ pinned: { label: { no: "yes" } } }, 30) },
+  "genestack:designate": { pools: lengthened({ internal: { nameServers: ["ns.example.org"] } }, 20) },
+  "genestack:gnocchi": gnocchi,
+  "genestack:magnum": magnum,
+};
+
+for (const [title, stack, overlay] of [
+  ["aio", "aio", {}],
+  ["base", "base", {}],
+  ["all services, with the longest names that the settings allow", "base", longestNames],
+] as const)
+  test(`The API server accepts every object of ${title}`, async () => {
+    const objects = objectsOf(await previewSteps(stack, overlay))
       .map(({ object }) => prepare(object))
       .filter(({ kind }) => kind !== "Namespace");
     assert.ok(objects.length > 100, `${objects.length} objects`);
