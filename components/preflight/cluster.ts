@@ -32,6 +32,8 @@ export interface Cluster {
   apis: string[];
   /** Names of the classes that Gateways may have. */
   gatewayClasses: string[];
+  /** The kinds in v1 of the Gateway API; read only with internal TLS. */
+  gatewayKinds?: string[];
   /** Namespaces in which cert-manager runs. */
   certManagers: string[];
   /** Whose definitions of the Prometheus operator it has, if any. */
@@ -79,6 +81,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     claims,
     images,
     classes,
+    gatewayKinds,
     certManagers,
     certificates,
     pending,
@@ -105,6 +108,9 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     items(kubectl, "persistentvolumeclaims", "--namespace=openstack"),
     Promise.all(namespaces.map((namespace) => imagesIn(kubectl, namespace))),
     apis.includes("gateway.networking.k8s.io") ? items(kubectl, "gatewayclasses") : [],
+    apis.includes("gateway.networking.k8s.io") && settings.internalTls
+      ? readGatewayKinds(kubectl)
+      : undefined,
     apis.includes("cert-manager.io")
       ? items(kubectl, "deployments", "--all-namespaces", `--selector=${certManager}`)
       : [],
@@ -129,6 +135,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     images: images.flat(),
     apis,
     gatewayClasses: classes.map(({ metadata }) => metadata.name),
+    gatewayKinds,
     certManagers: certManagers.map(({ metadata }) => metadata.namespace ?? ""),
     certificates,
     pendingCertificates: pending,
@@ -152,6 +159,11 @@ const certManager = "app.kubernetes.io/name=cert-manager,app.kubernetes.io/compo
 
 const groupsIn = (answer: unknown) =>
   (answer as { groups: { name: string }[] }).groups.map(({ name }) => name);
+
+async function readGatewayKinds(kubectl: Kubectl): Promise<string[]> {
+  const answer = await json(kubectl, "get", "--raw=/apis/gateway.networking.k8s.io/v1");
+  return (answer as { resources: { kind: string }[] }).resources.map(({ kind }) => kind);
+}
 
 async function readPrometheusOperator(kubectl: Kubectl): Promise<Cluster["prometheusOperator"]> {
   const found = await kubectl(

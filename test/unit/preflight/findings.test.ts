@@ -183,6 +183,29 @@ test("A gateway needs the API, its class, and cert-manager for an issuer", async
   assert.deepEqual(await whats({ ...names, apis: [...names.apis, "cert-manager.io"] }), []);
 });
 
+test("Internal TLS needs BackendTLSPolicy, unless the stack installs the Gateway API", async () => {
+  const cluster = {
+    ...names,
+    apis: [...names.apis, "cert-manager.io"],
+    gatewayKinds: ["Gateway", "HTTPRoute"],
+  };
+  const internalTls = { issuer: "corp" };
+  const blocking = async (given: Partial<Cluster>, settings: object) =>
+    (await findings(given, settings)).filter(({ blocks }) => blocks !== "nothing").map(({ what }) => what);
+  for (const site of [named({ issuer: "corp" }), { gateway: { name: "public", namespace: "edge" } }]) {
+    assert.match((await blocking(cluster, { ...site, internalTls })).join(), /^[^,]* needs BackendTLSPolicy/);
+    assert.deepEqual(
+      await blocking({ ...cluster, gatewayKinds: ["BackendTLSPolicy"] }, { ...site, internalTls }),
+      [],
+    );
+    assert.deepEqual(await blocking(cluster, site), []);
+  }
+  assert.deepEqual(
+    await blocking(cluster, { gateway: { certificate: { issuer: "corp" } }, internalTls }),
+    [],
+  );
+});
+
 test("cert-manager is not installed beside another one", async () => {
   const runs = (...certManagers: string[]) => findings({ ...names, certManagers }, named({ acme: {} }));
   assert.deepEqual(await runs(), []);
