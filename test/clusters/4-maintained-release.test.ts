@@ -8,6 +8,7 @@ import { serviceNames } from "../../settings/schema";
 import { apiAs } from "../support/api";
 import { assertAudited, auditLog } from "../support/audit";
 import { eventually } from "../support/cloud";
+import { testFiles } from "../support/nested-tests";
 
 /* A new `aio` with all services, on the release that the README recommends. */
 
@@ -38,8 +39,6 @@ before(async () => {
     "genestack:nova": withPythonPath("nova-api"),
   });
   Object.assign(process.env, await up({ stack: "aio", cluster: "local", overlay }));
-  // With it, the files below would report in the runner's binary format.
-  delete process.env.NODE_TEST_CONTEXT;
 });
 
 test(`All services run ${release}`, async () => {
@@ -52,20 +51,17 @@ test(`All services run ${release}`, async () => {
   );
 });
 
-for (const file of [
-  "services/all",
-  "services/catalog",
-  "services/related",
-  "e2e/1-instance",
-  "e2e/1-least-privilege",
-  "e2e/4-neutron-rollout",
-])
-  test(`${file} passes on ${release}`, async (context) => {
-    const args = ["--import=tsx", "--test", "--test-reporter=spec", `test/${file}.test.ts`];
-    const { code, stdout, stderr } = await attempt("node", args, { cwd: project, timeout: 1800 });
-    assert.equal(code, 0, stdout + stderr);
-    context.diagnostic(/pass [1-9]\d*/.exec(stdout)![0]);
-  });
+testFiles(
+  [
+    "services/all",
+    "services/catalog",
+    "services/related",
+    "e2e/1-instance",
+    "e2e/1-least-privilege",
+    "e2e/4-neutron-rollout",
+  ],
+  `on ${release}`,
+);
 
 test("Every API has logged CADF events", () =>
   assertAudited(serviceNames.filter((name) => !["horizon", "skyline", "ceilometer"].includes(name))));

@@ -1,9 +1,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { setTimeout as wait } from "node:timers/promises";
-import { project } from "../../lib/paths";
-import { run } from "../../lib/run";
 import { kubectl, mariadb, namespace, openstack, secret, up } from "../support/cloud";
+import { testFiles } from "../support/nested-tests";
 import { failedWhileRenewed } from "../support/renewal";
 
 /* The cloud's servers speak TLS with each other, and nothing else: everything that users do works as before. */
@@ -12,12 +11,7 @@ before(() => up({ "genestack:internalTls": "true" }));
 after(() => up());
 
 // In processes of their own: imported, their hooks would run while the cloud switches to TLS.
-for (const file of ["test/e2e/1-core.test.ts", "test/e2e/1-dashboards.test.ts"])
-  test(`${file} passes`, async () => {
-    await run("env", ["-u", "NODE_TEST_CONTEXT", "node", "--import", "tsx", "--test", file], {
-      cwd: project,
-    });
-  });
+testFiles(["e2e/1-core", "e2e/1-dashboards"], "with internal TLS");
 
 /** Runs Python in a pod of Nova's API, with the authorities that it trusts. */
 const inPod = (code: string) =>
