@@ -20,6 +20,7 @@ export const databaseTls = `ssl_ca=${folders.database}/ca.crt&ssl_check_hostname
 const options = [
   "cafile",
   "ca_file",
+  "ca_certificates_file",
   "verify_ssl_path",
   "glance_ca_certificates_file",
   "nova_ca_certificates_file",
@@ -35,9 +36,12 @@ export function trustingConfiguration(
     const typeOf = optionTypes(service, release, file, groups);
     const trusting = Object.keys(groups).map((group): [string, Groups[string]] => {
       // A deprecated name has no effect beside the current one, and the options check refuses that.
-      const superseded = typeOf(group, "cafile")?.formerly ?? [];
+      const cafile = typeOf(group, "cafile");
+      const isSuperseded = (option: string): boolean =>
+        cafile?.formerly?.includes(`${group}.${option}`) ||
+        Boolean(cafile && typeOf(group, option)?.deprecated);
       const known = options.filter(
-        (option) => typeOf(group, option) && !superseded.includes(`${group}.${option}`),
+        (option) => typeOf(group, option) && (option === "cafile" || !isSuperseded(option)),
       );
       return [group, Object.fromEntries(known.map((option) => [option, authorityFile]))];
     });

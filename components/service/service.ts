@@ -294,6 +294,8 @@ function createCertificate(
       remedy: "set proxyImage, or remove internalTls",
     });
   const services = Object.keys(workloads).filter((workload) => workloads[workload]!.port);
+  // cert-manager refuses a certificate without names.
+  if (services.length === 0) return internalTls.ready;
   const names = services.map((workload) => `${name}-${workload}`);
   const { ready } = internalTls.certificate(certificateOf(description), namespace, names);
   return [...internalTls.ready, ready];

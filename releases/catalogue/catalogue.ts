@@ -48,7 +48,7 @@ export function optionKey(name: string): string {
  */
 const FURTHER: { name: RegExp; origin: string; setting?: string }[] = [
   { name: /^nova-compute-[a-z0-9-]+\.conf$/, origin: "nova.conf", setting: "computeGroups" },
-  { name: /^nova-(api|compute|scheduler)\.conf$/, origin: "nova.conf" },
+  { name: /^nova-(api|compute|ironic|scheduler)\.conf$/, origin: "nova.conf" },
   // glance/common/wsgi_app.py
   { name: /^glance-image-import\.conf$/, origin: "glance-api.conf" },
   { name: /^masakari-custom-recovery-methods\.conf$/, origin: "masakari.conf" },

@@ -58,7 +58,8 @@ for (const [title, stack, overlay] of [
   test(`The API server accepts every object of ${title}`, async () => {
     const objects = objectsOf(await previewSteps(stack, overlay))
       .map(({ object }) => prepare(object))
-      .filter(({ kind }) => kind !== "Namespace");
+      // `aio` installs the CRD of that policy only with internal TLS.
+      .filter(({ kind }) => kind !== "Namespace" && kind !== "BackendTLSPolicy");
     assert.ok(objects.length > 100, `${objects.length} objects`);
     const list = JSON.stringify({ apiVersion: "v1", kind: "List", items: objects });
     const args = [

@@ -90,8 +90,22 @@ test("Who names an issuer gets no cert-manager; an address as domain is refused"
   );
 });
 
-for (const release of ["2025.1", "2026.1"])
-  test(`All services of ${release} accept their TLS options, and Heat trusts the CA for EC2 tokens`, async () => {
+/** The sections that log in to Keystone without a CA. Heat's [trustee] uses that of [clients_keystone]. */
+function untrustingSections(objects: Record<string, any>[]): string[] {
+  const files = objects.flatMap(({ kind, data = {} }) =>
+    kind === "ConfigMap" ? Object.entries<string>(data) : [],
+  );
+  const sections = files
+    .filter(([file]) => /\.(conf|ini)$/.test(file))
+    .flatMap(([file, text]) => text.split(/^(?=\[)/m).map((section) => `${file} ${section}`));
+  const titles = sections
+    .filter((section) => /^auth_url = https:/m.test(section) && !/^cafile = /m.test(section))
+    .map((section) => section.split("\n")[0]!);
+  return [...new Set(titles)].filter((title) => title !== "heat.conf [trustee]");
+}
+
+for (const release of ["", "2025.1", "2026.1"])
+  test(`All services of ${release || "the default releases"} accept their TLS options, and trust the CA`, async () => {
     const steps = await previewSteps("base", {
       "genestack:gateway": gateway,
       "genestack:internalTls": true,
@@ -99,7 +113,14 @@ for (const release of ["2025.1", "2026.1"])
       "genestack:services": serviceNames,
       "genestack:imageRegistry": "genestack.local",
       "genestack:database": { maxConnections: 2500 },
+      "genestack:octavia": { amphora: {} },
     });
+    assert.deepEqual(untrustingSections(objectsOf(steps).map(({ object }) => object)), []);
+    const octavia = objectsOf(steps).find(({ object }) => object.data?.["octavia.conf"])!.object.data;
+    // For the listeners' certificates in Barbican.
+    assert.match(octavia["octavia.conf"], /^\[certificates\]\n(.+\n)*ca_certificates_file = /m);
+    for (const { object } of objectsOf(steps).filter(({ object }) => object.kind === "Certificate"))
+      assert.ok(object.spec.commonName ?? object.spec.dnsNames.length > 0, object.metadata.name);
     const config = objectsOf(steps).find(({ object }) => object.data?.["heat.conf"])!.object.data[
       "heat.conf"
     ];

@@ -19,6 +19,10 @@ export const upstream: Upstream = {
     ],
   },
   files: {
-    "ceilometer.conf": { namespaces: ["ceilometer", "ceilometer-auth"] },
+    "ceilometer.conf": {
+      namespaces: ["ceilometer", "ceilometer-auth"],
+      // ceilometer/keystone_client.py
+      listedSince: { service_credentials: "2026.1" },
+    },
   },
 };

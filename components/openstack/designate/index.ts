@@ -146,10 +146,9 @@ export function designate(args: DesignateSurroundings) {
     calls: ["neutron"],
     config: config("designate", {
       [file]: {
-        "network_api:neutron": {
-          endpoint_type: "internalURL",
-          ...(args.internalTls ? { ca_certificates_file: authorityFile } : {}),
-        },
+        "network_api:neutron": { endpoint_type: "internalURL" },
+        // Unless Designate reaches Keystone, it accepts any project ID when a zone is shared.
+        ...(args.internalTls && { keystone: { cafile: authorityFile } }),
         "service:api": { api_base_uri: args.publicUrl },
         "service:central": {
           workers,

@@ -112,9 +112,16 @@ export namespace ceilometer_conf {
   interface service_credentials extends libraries.auth_plugins {
     auth_section?: string;
     auth_type?: string;
+    cafile?: string;
+    certfile?: string;
+    /** Default: false. */ collect_timing?: boolean;
+    /** Default: false. */ insecure?: boolean;
     /** Default: "public". */ interface?: "admin" | "adminURL" | "auth" | "internal" | "internalURL" | "public" | "publicURL";
+    keyfile?: string;
     project_id?: string;
     region_name?: string;
+    /** Default: false. */ split_loggers?: boolean;
+    timeout?: Int;
     user_id?: string;
   }
   interface service_types {
