@@ -281,7 +281,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-dashboard-programs-9df6118a0dd5
+                  name: horizon-dashboard-programs-76ae94d7c0f2
         - emptyDir: {}
           name: state
         - emptyDir:
@@ -328,7 +328,7 @@ spec:
     kind: Deployment
     name: horizon-dashboard
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-9df6118a0dd5
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-76ae94d7c0f2
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -470,6 +470,13 @@ data:
                 files[service] = str(copy)
 
 
+    def trust_in_magnum_ui(ca_file):
+        """magnum-ui passes the CA as `cacert`, but python-magnumclient reads `ca_file`, and falls back to the system's."""
+        from magnumclient.common.httpclient import VerifiedHTTPSConnection
+
+        VerifiedHTTPSConnection.get_system_ca_file = staticmethod(lambda: ca_file)
+
+
     def complete(settings):
         from openstack_dashboard import defaults
 
@@ -480,6 +487,8 @@ data:
             for name, value in snippets(files).items():
                 vars(settings).setdefault(name, value)
             policy_files(defaults, folder)
+            if plugin == "magnum_ui" and getattr(settings, "OPENSTACK_SSL_CACERT", None):
+                trust_in_magnum_ui(settings.OPENSTACK_SSL_CACERT)
         own_policies(defaults.POLICY_FILES)
         for name, value in os.environ.items():
             if name.startswith(SECRET):
@@ -644,7 +653,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-dashboard-programs-9df6118a0dd5
+  name: horizon-dashboard-programs-76ae94d7c0f2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-heat-policy-yaml-39d75b590d1b

@@ -53,6 +53,13 @@ def own_policies(files):
             files[service] = str(copy)
 
 
+def trust_in_magnum_ui(ca_file):
+    """magnum-ui passes the CA as `cacert`, but python-magnumclient reads `ca_file`, and falls back to the system's."""
+    from magnumclient.common.httpclient import VerifiedHTTPSConnection
+
+    VerifiedHTTPSConnection.get_system_ca_file = staticmethod(lambda: ca_file)
+
+
 def complete(settings):
     from openstack_dashboard import defaults
 
@@ -63,6 +70,8 @@ def complete(settings):
         for name, value in snippets(files).items():
             vars(settings).setdefault(name, value)
         policy_files(defaults, folder)
+        if plugin == "magnum_ui" and getattr(settings, "OPENSTACK_SSL_CACERT", None):
+            trust_in_magnum_ui(settings.OPENSTACK_SSL_CACERT)
     own_policies(defaults.POLICY_FILES)
     for name, value in os.environ.items():
         if name.startswith(SECRET):
