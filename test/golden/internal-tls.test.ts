@@ -121,6 +121,8 @@ for (const release of ["", "2025.1", "2026.1"])
     assert.match(octavia["octavia.conf"], /^\[certificates\]\n(.+\n)*ca_certificates_file = /m);
     for (const { object } of objectsOf(steps).filter(({ object }) => object.kind === "Certificate"))
       assert.ok(object.spec.commonName ?? object.spec.dnsNames.length > 0, object.metadata.name);
+    // Before 2025.1, Heat has no [ec2authtoken]: heat_cfn.py uses the service user's session.
+    if (!release) return;
     const config = objectsOf(steps).find(({ object }) => object.data?.["heat.conf"])!.object.data[
       "heat.conf"
     ];
