@@ -37,7 +37,9 @@ async function planAndApply(
   { json, dryRun, yes }: NodeOptions,
 ): Promise<number> {
   const logged = <T>(work: () => Promise<T>): Promise<T> => (json ? withLogOnStderr(work) : work());
-  const state = await logged(() => withProgress(`Inspecting ${node}`, () => inspect(node, openstack)));
+  const state = await logged(() =>
+    withProgress(`Inspecting ${node}`, () => inspect(node, openstack, planner === removePlan)),
+  );
   const plan = planner(state, openstack);
   (json ? console.error : console.log)(planText(node, plan));
   const applies = !dryRun && plan.blockers.length === 0;

@@ -16,7 +16,7 @@ export interface NodeState extends Host {
   gatewayPorts?: string[];
   outdatedPods: KubeObject[];
   lvmBackends: string[];
-  /** Undefined if its Node was deleted. */
+  /** Undefined unless asked for, and if its Node was deleted. */
   labels?: LabelPlan;
 }
 
@@ -25,7 +25,8 @@ interface LabelPlan extends ReturnType<typeof planLabels> {
   siteDaemonSets: string[];
 }
 
-export async function inspect(name: string, openstack: OpenStack): Promise<NodeState> {
+/** @param readsLabels whether to plan the removal of its labels, which lists the DaemonSets of all namespaces */
+export async function inspect(name: string, openstack: OpenStack, readsLabels: boolean): Promise<NodeState> {
   const [nodes, pods, host] = await Promise.all([list("nodes"), agentPods(name), openstack()]);
   const node = nodes.find(({ metadata }) => metadata.name === name);
   if (!node && !host.service && host.agents.length === 0) {
@@ -42,7 +43,7 @@ export async function inspect(name: string, openstack: OpenStack): Promise<NodeS
     gatewayPorts: isRunning && isGateway(pods) ? await gatewayPorts(name) : undefined,
     outdatedPods: isRunning ? (await outdated(pods)).map((daemonSet) => pods[daemonSet]!) : [],
     lvmBackends: await lvmBackends(name),
-    labels: node && (await inspectLabels(node)),
+    labels: readsLabels && node ? await inspectLabels(node) : undefined,
   };
 }
 
