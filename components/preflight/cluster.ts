@@ -10,6 +10,7 @@ import { type NetworkPlugin, networkPluginOf } from "./network-plugin";
 import { readReadyOvnReplicas } from "./ovn";
 import { items, json } from "./read";
 import { readSecrets, type Secrets } from "./secrets";
+import { readSiteGateway, type SiteGateway, usesSiteGateway } from "./site-gateway";
 import { isMigration, type Migration, migrationsOf } from "./tables";
 
 /** What there is on a cluster before anything is applied to it. */
@@ -32,8 +33,8 @@ export interface Cluster {
   apis: string[];
   /** Names of the classes that Gateways may have. */
   gatewayClasses: string[];
-  /** The kinds in v1 of the Gateway API; read only with internal TLS. */
-  gatewayKinds?: string[];
+  /** Read only if the stack uses the cluster's own Gateway API. */
+  siteGateway?: SiteGateway;
   /** Namespaces in which cert-manager runs. */
   certManagers: string[];
   /** Whose definitions of the Prometheus operator it has, if any. */
@@ -81,7 +82,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     claims,
     images,
     classes,
-    gatewayKinds,
+    siteGateway,
     certManagers,
     certificates,
     pending,
@@ -108,8 +109,8 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     items(kubectl, "persistentvolumeclaims", "--namespace=openstack"),
     Promise.all(namespaces.map((namespace) => imagesIn(kubectl, namespace))),
     apis.includes("gateway.networking.k8s.io") ? items(kubectl, "gatewayclasses") : [],
-    apis.includes("gateway.networking.k8s.io") && settings.internalTls
-      ? readGatewayKinds(kubectl)
+    apis.includes("gateway.networking.k8s.io") && usesSiteGateway(settings)
+      ? readSiteGateway(kubectl)
       : undefined,
     apis.includes("cert-manager.io")
       ? items(kubectl, "deployments", "--all-namespaces", `--selector=${certManager}`)
@@ -135,7 +136,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     images: images.flat(),
     apis,
     gatewayClasses: classes.map(({ metadata }) => metadata.name),
-    gatewayKinds,
+    siteGateway,
     certManagers: certManagers.map(({ metadata }) => metadata.namespace ?? ""),
     certificates,
     pendingCertificates: pending,
@@ -159,11 +160,6 @@ const certManager = "app.kubernetes.io/name=cert-manager,app.kubernetes.io/compo
 
 const groupsIn = (answer: unknown) =>
   (answer as { groups: { name: string }[] }).groups.map(({ name }) => name);
-
-async function readGatewayKinds(kubectl: Kubectl): Promise<string[]> {
-  const answer = await json(kubectl, "get", "--raw=/apis/gateway.networking.k8s.io/v1");
-  return (answer as { resources: { kind: string }[] }).resources.map(({ kind }) => kind);
-}
 
 async function readPrometheusOperator(kubectl: Kubectl): Promise<Cluster["prometheusOperator"]> {
   const found = await kubectl(

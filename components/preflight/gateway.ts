@@ -1,20 +1,19 @@
 import { X509Certificate } from "node:crypto";
 import { hostsOf } from "../../settings/addresses";
-import { gatewayClass, installsCertManager, installsGateway } from "../../settings/gateway";
+import { gatewayClass, installsCertManager } from "../../settings/gateway";
 import type { Settings } from "../../settings/schema";
 import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
 
 type Given = Pick<
   Cluster,
-  "apis" | "gatewayClasses" | "gatewayKinds" | "certManagers" | "certificates" | "pendingCertificates"
+  "apis" | "gatewayClasses" | "certManagers" | "certificates" | "pendingCertificates"
 >;
 
 /** What names need: something that makes Gateways, and certificates. */
 export function checkWays(cluster: Given, settings: Settings): Finding[] {
   return [
     ...checkGateway(cluster, settings),
-    ...checkBackendTls(cluster, settings),
     ...(installsCertManager(settings) ? checkCertManager(cluster) : []),
     ...(typeof settings.internalTls === "object" ? checkIssuer(cluster, "genestack:internalTls.issuer") : []),
     ...checkPending(cluster, settings),
@@ -46,19 +45,6 @@ function checkGateway(cluster: Given, settings: Settings): Finding[] {
     ...("authority" in certificate && certificate.authority.secret !== undefined
       ? checkCertificate(certificate.authority.secret, cluster.certificates, [])
       : []),
-  ];
-}
-
-/** Without it, the update would switch the APIs to TLS while the site's gateway keeps sending plain HTTP. */
-function checkBackendTls({ gatewayKinds }: Given, { gateway, internalTls }: Settings): Finding[] {
-  const isSites = gateway !== undefined && !installsGateway(gateway);
-  if (!internalTls || !isSites || !gatewayKinds || gatewayKinds.includes("BackendTLSPolicy")) return [];
-  return [
-    {
-      what: "genestack:internalTls needs BackendTLSPolicy of gateway.networking.k8s.io/v1, which the cluster lacks",
-      remedy: "install the CRDs of Gateway API 1.4 or later, and a controller that supports it",
-      blocks: "every update",
-    },
   ];
 }
 

@@ -11,6 +11,7 @@ import { checkNetworkPlugin } from "./network-plugin";
 import { checkNodes } from "./nodes";
 import { checkOvnScaleDown } from "./ovn";
 import { checkSecrets } from "./secrets";
+import { checkSiteGateway } from "./site-gateway";
 import { checkStorage } from "./storage";
 import { checkTables, checkUpgradePaths } from "./tables";
 
@@ -41,6 +42,7 @@ export async function findingsOn(
     ...checkDomain(cluster, settings),
     ...checkNetworkPlugin(cluster, chosen),
     ...checkWays(cluster, settings),
+    ...(cluster.siteGateway ? checkSiteGateway(cluster.siteGateway, settings, rendered) : []),
     ...checkMonitoring(cluster, settings),
     ...(cluster.apis.includes("metrics.k8s.io") ? [] : [unmeasured]),
     ...(await imageFindings(settings, cluster.images)),

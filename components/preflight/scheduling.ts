@@ -60,6 +60,18 @@ function meets({ key, operator, values = [] }: Requirement, labels: Labels = {})
   return results[operator] ?? false;
 }
 
+export interface LabelSelector {
+  matchLabels?: Labels;
+  matchExpressions?: Requirement[];
+}
+
+export const hasSelectedLabels = (
+  labels: Labels,
+  { matchLabels = {}, matchExpressions = [] }: LabelSelector,
+): boolean =>
+  Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
+  matchExpressions.every((one) => meets(one, labels));
+
 /** The required node affinity of a pod or volume. An empty term matches no node. */
 export const hasAffinity = ({ metadata }: KubeObject, selector?: NodeSelector): boolean =>
   selector?.nodeSelectorTerms.some(({ matchExpressions, matchFields }) => {

@@ -184,10 +184,17 @@ test("A gateway needs the API, its class, and cert-manager for an issuer", async
 });
 
 test("Internal TLS needs BackendTLSPolicy, unless the stack installs the Gateway API", async () => {
+  const siteGateway = {
+    hasTimeouts: true,
+    hasBackendTls: false,
+    gateways: [],
+    namespaceLabels: {},
+    routes: [],
+  };
   const cluster = {
     ...names,
     apis: [...names.apis, "cert-manager.io"],
-    gatewayKinds: ["Gateway", "HTTPRoute"],
+    siteGateway,
   };
   const internalTls = { issuer: "corp" };
   const blocking = async (given: Partial<Cluster>, settings: object) =>
@@ -195,7 +202,10 @@ test("Internal TLS needs BackendTLSPolicy, unless the stack installs the Gateway
   for (const site of [named({ issuer: "corp" }), { gateway: { name: "public", namespace: "edge" } }]) {
     assert.match((await blocking(cluster, { ...site, internalTls })).join(), /^[^,]* needs BackendTLSPolicy/);
     assert.deepEqual(
-      await blocking({ ...cluster, gatewayKinds: ["BackendTLSPolicy"] }, { ...site, internalTls }),
+      await blocking(
+        { ...cluster, siteGateway: { ...siteGateway, hasBackendTls: true } },
+        { ...site, internalTls },
+      ),
       [],
     );
     assert.deepEqual(await blocking(cluster, site), []);
