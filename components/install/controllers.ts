@@ -3,7 +3,9 @@ import { images } from "../../releases/images";
 import type { Spec } from "../../settings/footprints";
 import { gatewayClass, installsCertManager, installsGateway } from "../../settings/gateway";
 import { controlPlanePlacement } from "../../settings/placement";
+import type { Patch } from "../chart";
 import { CertManager, EnvoyGateway } from "../infrastructure";
+import { installedByCloud } from "../preflight/controllers";
 import { pullSecretFor } from "./image-pull-secret";
 
 /** What makes Gateways and gets certificates. */
@@ -11,6 +13,12 @@ export interface Controllers {
   envoy?: EnvoyGateway;
   certManager?: CertManager;
 }
+
+/** For the preflight of a later update. */
+const marked = (name: string): Patch => ({
+  target: { kind: "Deployment", name },
+  patch: { metadata: { annotations: { [installedByCloud]: "true" } } },
+});
 
 /** Installs them, as far as the settings need them and do not say that the cluster has them. */
 export function createControllers(
@@ -33,7 +41,7 @@ export function createControllers(
           clusterDomain: settings.clusterDomain,
           placement: controlPlanePlacement(settings),
           externalTrafficPolicy: own?.externalTrafficPolicy,
-          patches: own?.controller?.patches,
+          patches: [...(own?.controller?.patches ?? []), marked("envoy-gateway")],
           servicePatch: own?.envoy?.service,
           deploymentPatch: own?.envoy?.deployment,
         },
@@ -45,6 +53,7 @@ export function createControllers(
         "cert-manager",
         {
           ...{ ...common, gatewayApi: gateway !== undefined },
+          patches: [marked("cert-manager")],
           images: {
             controller: image.certManagerController,
             webhook: image.certManagerWebhook,

@@ -6,6 +6,7 @@ import { keyringFindings } from "./ceph";
 import { readClusterDomains } from "./domain";
 import type { Finding } from "./finding";
 import { instanceDiskFindings } from "./instance-disks";
+import { namesIssuer } from "./issuers";
 import { type NetworkPlugin, networkPluginOf } from "./network-plugin";
 import { readReadyOvnReplicas } from "./ovn";
 import { items, json } from "./read";
@@ -37,6 +38,10 @@ export interface Cluster {
   siteGateway?: SiteGateway;
   /** Namespaces in which cert-manager runs. */
   certManagers: string[];
+  /** ClusterIssuers, and the Issuers of the cloud's namespace; read only if a setting names one. */
+  issuers?: KubeObject[];
+  /** The Secrets whose certificates the cloud's own Gateway serves now. */
+  servedSecrets?: string[];
   /** Whose definitions of the Prometheus operator it has, if any. */
   prometheusOperator?: "ours" | "another";
   /** Certificates in the cloud's namespace, as PEM, by the names of their Secrets. */
@@ -84,6 +89,8 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     classes,
     siteGateway,
     certManagers,
+    issuers,
+    servedSecrets,
     certificates,
     pending,
     secrets,
@@ -115,6 +122,10 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     apis.includes("cert-manager.io")
       ? items(kubectl, "deployments", "--all-namespaces", `--selector=${certManager}`)
       : [],
+    apis.includes("cert-manager.io") && namesIssuer(settings)
+      ? items(kubectl, "clusterissuers.cert-manager.io,issuers.cert-manager.io", "--namespace=openstack")
+      : undefined,
+    apis.includes("gateway.networking.k8s.io") && gateway ? readServedSecrets(kubectl) : undefined,
     gateway ? readCertificates(kubectl) : {},
     apis.includes("cert-manager.io") ? readPending(kubectl) : {},
     readSecrets(settings, kubectl),
@@ -138,6 +149,8 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     gatewayClasses: classes.map(({ metadata }) => metadata.name),
     siteGateway,
     certManagers: certManagers.map(({ metadata }) => metadata.namespace ?? ""),
+    issuers,
+    servedSecrets,
     certificates,
     pendingCertificates: pending,
     secrets,
@@ -168,6 +181,15 @@ async function readPrometheusOperator(kubectl: Kubectl): Promise<Cluster["promet
   );
   if (found === "") return undefined;
   return found === "of genestack" ? "ours" : "another";
+}
+
+async function readServedSecrets(kubectl: Kubectl): Promise<string[]> {
+  const names = await kubectl(
+    ...["get", "gateways.gateway.networking.k8s.io", "--namespace=openstack"],
+    "--selector=app.kubernetes.io/part-of=genestack",
+    "--output=jsonpath={.items[*].spec.listeners[*].tls.certificateRefs[*].name}",
+  );
+  return names.match(/\S+/g) ?? [];
 }
 
 /** Their keys stay where they are. */

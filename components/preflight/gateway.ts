@@ -7,7 +7,7 @@ import type { Finding } from "./finding";
 
 type Given = Pick<
   Cluster,
-  "apis" | "gatewayClasses" | "certManagers" | "certificates" | "pendingCertificates"
+  "apis" | "gatewayClasses" | "certManagers" | "servedSecrets" | "certificates" | "pendingCertificates"
 >;
 
 /** What names need: something that makes Gateways, and certificates. */
@@ -38,7 +38,7 @@ function checkGateway(cluster: Given, settings: Settings): Finding[] {
   return [
     ...checkClass(cluster, gateway.class),
     ...("secret" in certificate
-      ? checkCertificate(certificate.secret, cluster.certificates, hostsOf(settings))
+      ? checkServedCertificate(certificate.secret, cluster, hostsOf(settings))
       : "issuer" in certificate
         ? checkIssuer(cluster, "genestack:gateway.certificate.issuer")
         : []),
@@ -106,6 +106,16 @@ function checkClass(cluster: Given, name: string | undefined): Finding[] {
       ];
 }
 
+/** The Gateway would switch to an unusable certificate at once, and its update would succeed. */
+function checkServedCertificate(secret: string, cluster: Given, hosts: string[]): Finding[] {
+  const { certificates, servedSecrets = [] } = cluster;
+  const findings = checkCertificate(secret, certificates, hosts);
+  const isUsable = (name: string): boolean =>
+    hosts.some((host) => checkCertificate(name, certificates, [host]).length === 0);
+  const isOutage = servedSecrets.some(isUsable) && !isUsable(secret);
+  return isOutage ? findings.map((finding) => ({ ...finding, blocks: "a later update" })) : findings;
+}
+
 function checkCertificate(secret: string, certificates: Cluster["certificates"], hosts: string[]): Finding[] {
   const pem = certificates[secret];
   if (pem === undefined)
@@ -114,12 +124,14 @@ function checkCertificate(secret: string, certificates: Cluster["certificates"],
         what: `the namespace openstack has no Secret ${secret} of type kubernetes.io/tls`,
         remedy: `kubectl create secret tls ${secret} -n openstack --cert=FILE --key=FILE`,
         blocks: "nothing",
+        warnsAlways: true,
       },
     ];
   return faultsOf(pem, hosts).map((fault) => ({
     what: `the certificate in the Secret ${secret} ${fault}`,
     remedy: "replace the certificate in the Secret",
     blocks: "nothing",
+    warnsAlways: true,
   }));
 }
 

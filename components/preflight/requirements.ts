@@ -2,10 +2,12 @@ import type { Spec } from "../../settings/footprints";
 import { DEFAULT_KUBE_VERSION, type KubeObject } from "../chart/object";
 import { checkBackups } from "./backups";
 import type { Cluster } from "./cluster";
+import { checkControllers } from "./controllers";
 import { checkDomain } from "./domain";
 import type { Finding } from "./finding";
 import { checkWays } from "./gateway";
 import { imageFindings } from "./images";
+import { checkIssuers } from "./issuers";
 import { checkMonitoring } from "./monitoring";
 import { checkNetworkPlugin } from "./network-plugin";
 import { checkNodes } from "./nodes";
@@ -43,6 +45,8 @@ export async function findingsOn(
     ...checkNetworkPlugin(cluster, chosen),
     ...checkWays(cluster, settings),
     ...(cluster.siteGateway ? checkSiteGateway(cluster.siteGateway, settings, rendered) : []),
+    ...checkIssuers(cluster, settings),
+    ...checkControllers(cluster, settings),
     ...checkMonitoring(cluster, settings),
     ...(cluster.apis.includes("metrics.k8s.io") ? [] : [unmeasured]),
     ...(await imageFindings(settings, cluster.images)),

@@ -100,10 +100,39 @@ test("An update stops before it moves the endpoints to a Gateway that would not 
     /Gateway site-gateway-test\/shard does not exist, so \S+ and \d+ more would be/,
   );
   assert.equal((await fetch((await endpoints()).keystone!)).status, 200);
+});
 
-  const { code, stdout } = await pulumi(["preview"], { "genestack:gateway": { ...site, listener: "all" } });
+test("The preview refuses a Gateway whose controller the update would uninstall", async () => {
+  const ofOwnClass = await pulumi(["preview"], { "genestack:gateway": { ...site, listener: "all" } });
+  assert.notEqual(ofOwnClass.code, 0);
+  assert.match(ofOwnClass.stdout, /Envoy Gateway, which this update would uninstall/);
+});
+
+test("A Gateway of another controller that admits the routes passes the preview", async () => {
+  const other = { ...site, name: "other" };
+  const spec = {
+    gatewayClassName: "other",
+    listeners: [{ name: "http", protocol: "HTTP", port: 80, allowedRoutes: all }],
+  };
+  await run("kubectl", apply, applying({ apiVersion, kind: "Gateway", metadata: other, spec }));
+  const { code, stdout } = await pulumi(["preview"], { "genestack:gateway": other });
   assert.equal(code, 0, stdout);
   assert.doesNotMatch(stdout, /would be unreachable/);
+});
+
+test("An update stops before it switches to a missing certificate, or to an issuer without a CA", async (context) => {
+  const name = "site-gateway-test";
+  const issuer = { apiVersion: "cert-manager.io/v1", kind: "ClusterIssuer", metadata: { name } };
+  await run("kubectl", apply, applying({ ...issuer, spec: { selfSigned: {} } }));
+  context.after(() => kubectl("delete", "clusterissuer", name));
+  const { code, stdout } = await pulumi(["up", "--yes", "--skip-preview"], {
+    "genestack:gateway": { certificate: { secret: "mistyped" } },
+    "genestack:internalTls": { issuer: name },
+  });
+  assert.notEqual(code, 0);
+  assert.match(stdout, /does not meet the cloud's requirements[^]*has no Secret mistyped/);
+  assert.match(stdout, /does not meet the cloud's requirements[^]*signs each certificate with its own key/);
+  assert.equal((await fetch((await endpoints()).keystone!)).status, 200);
 });
 
 test("The preflight detects an HTTPRoute CRD without timeouts, with which the API server refuses the routes", async (context) => {

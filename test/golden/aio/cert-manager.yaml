@@ -124,6 +124,8 @@ metadata:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    genestack.io/installed-by-cloud: "true"
   labels:
     app: cert-manager
     app.kubernetes.io/component: controller

@@ -93,6 +93,8 @@ metadata:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    genestack.io/installed-by-cloud: "true"
   labels:
     app.kubernetes.io/instance: genestack
     app.kubernetes.io/managed-by: Helm

@@ -268,6 +268,55 @@ test("A certificate that is missing, has ended, or is for others is found", asyn
   assert.deepEqual(more, []);
 });
 
+test("An update may not replace a working certificate by one that is valid for no hostname", async () => {
+  const certificates = {
+    current: await selfSigned("DNS:*.cloud.example.org"),
+    partial: await selfSigned("DNS:identity.cloud.example.org"),
+    other: await selfSigned("DNS:*.other.example.org"),
+  };
+  const blocks = async (secret: string, served: string) =>
+    (await findings({ ...names, certificates, servedSecrets: [served] }, named({ secret }))).map(
+      ({ blocks }) => blocks,
+    );
+  for (const secret of ["missing", "other"]) {
+    assert.deepEqual(await blocks(secret, "current"), ["a later update"]);
+    assert.deepEqual(await blocks(secret, secret), ["nothing"]);
+  }
+  assert.deepEqual(await blocks("partial", "current"), ["nothing"]);
+  assert.deepEqual(await blocks("current", "other"), []);
+});
+
+test("Internal TLS needs an existing ClusterIssuer with a CA; the gateway's issuer only causes a warning", async () => {
+  const issuer = (kind: string, name: string, type: string) => ({
+    apiVersion: "cert-manager.io/v1",
+    kind,
+    metadata: { name },
+    spec: { [type]: {} },
+  });
+  const issuers = [
+    issuer("ClusterIssuer", "corp", "ca"),
+    issuer("ClusterIssuer", "selfsigned", "selfSigned"),
+    issuer("ClusterIssuer", "letsencrypt", "acme"),
+    issuer("Issuer", "local", "ca"),
+  ];
+  const cluster = { ...names, apis: [...names.apis, "cert-manager.io"], issuers };
+  const found = async (settings: object, claims: KubeObject[] = []) =>
+    (await findings({ ...cluster, claims }, settings)).map(({ what, blocks }) => `${what}: ${blocks}`).join();
+  const internal = (name: string) => ({ internalTls: { issuer: name } });
+  assert.equal(await found(internal("corp")), "");
+  assert.match(await found(internal("crop")), /does not exist, did you mean "corp"\?*: a first update$/);
+  assert.match(await found(internal("local")), /needs the ClusterIssuer local, which does not exist/);
+  assert.match(await found(internal("letsencrypt")), /is an ACME issuer/);
+  const running = [claim("glance-images", "shared")];
+  assert.match(await found(internal("selfsigned"), running), /would trust another: a later update$/);
+  assert.equal(await found(named({ issuer: "letsencrypt" })), "");
+  assert.equal(await found(named({ issuer: "local", kind: "Issuer" })), "");
+  assert.match(
+    await found(named({ issuer: "local" })),
+    /ClusterIssuer local, which does not exist: nothing$/,
+  );
+});
+
 test("A service that joins a running cloud needs a class for its shared volume", async () => {
   const cluster = {
     storageClasses: [
