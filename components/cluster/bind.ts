@@ -10,6 +10,8 @@ import { type Identity, isOtherCluster, moveCommand, otherClusterError, readIden
 export interface Target {
   /** kubectl's flags for it; undefined in a preview that does not know the cluster yet. */
   flags?: string[];
+  /** Whether it has answered kubectl. */
+  isReachable: boolean;
   binding: Binding;
   /** While the cloud moves: the UID that its namespace has in the previous cluster. */
   previousNamespace?: string;
@@ -45,14 +47,14 @@ async function findTarget(
   if (deployed?.namespace !== undefined) checkProvider(deployed, provider, opts);
   if (live === undefined || live instanceof NoCluster) {
     if (live && deployed && !pulumi.runtime.isDryRun()) throw live;
-    return { flags, binding: { cluster: deployed?.binding?.cluster, provider } };
+    return { flags, isReachable: false, binding: { cluster: deployed?.binding?.cluster, provider } };
   }
   const binding = { cluster: live.cluster, provider };
-  if (!deployed) return { flags, binding };
+  if (!deployed) return { flags, isReachable: true, binding };
   if (isOtherCluster(deployed, live) && moveTo !== live.cluster)
     throw otherClusterError(pulumi.getStack(), deployed, live);
   const moves = moveTo === live.cluster && deployed.namespace !== live.namespace;
-  return { flags, binding, previousNamespace: moves ? deployed.namespace : undefined };
+  return { flags, isReachable: true, binding, previousNamespace: moves ? deployed.namespace : undefined };
 }
 
 const urnOf = (resource: pulumi.Resource): Promise<string> =>

@@ -54,8 +54,8 @@ async function checkCluster(
   rendered: Promise<KubeObject[]>,
   opts: pulumi.ComponentResourceOptions,
 ): Promise<Cluster | undefined> {
-  const [{ flags }, isPrepared] = await Promise.all([target, awaitDependencies(name, opts)]);
-  return preflight(spec, flags, isPrepared, rendered);
+  const [connection, isPrepared] = await Promise.all([target, awaitDependencies(name, opts)]);
+  return preflight(spec, connection, isPrepared, rendered);
 }
 
 /** Waits until all charts are rendered and patched, and checks the rules across services. Returns the services' objects. */

@@ -9,7 +9,7 @@ import { instanceDiskFindings } from "./instance-disks";
 import { namesIssuer } from "./issuers";
 import { type NetworkPlugin, networkPluginOf } from "./network-plugin";
 import { readReadyOvnReplicas } from "./ovn";
-import { items, json } from "./read";
+import { customItems, items, json } from "./read";
 import { readSecrets, type Secrets } from "./secrets";
 import { readSiteGateway, type SiteGateway, usesSiteGateway } from "./site-gateway";
 import { isMigration, type Migration, migrationsOf } from "./tables";
@@ -115,7 +115,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     items(kubectl, "storageclasses"),
     items(kubectl, "persistentvolumeclaims", "--namespace=openstack"),
     Promise.all(namespaces.map((namespace) => imagesIn(kubectl, namespace))),
-    apis.includes("gateway.networking.k8s.io") ? items(kubectl, "gatewayclasses") : [],
+    apis.includes("gateway.networking.k8s.io") ? customItems(kubectl, "gatewayclasses") : [],
     apis.includes("gateway.networking.k8s.io") && usesSiteGateway(settings)
       ? readSiteGateway(kubectl)
       : undefined,
@@ -123,7 +123,11 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
       ? items(kubectl, "deployments", "--all-namespaces", `--selector=${certManager}`)
       : [],
     apis.includes("cert-manager.io") && namesIssuer(settings)
-      ? items(kubectl, "clusterissuers.cert-manager.io,issuers.cert-manager.io", "--namespace=openstack")
+      ? customItems(
+          kubectl,
+          "clusterissuers.cert-manager.io,issuers.cert-manager.io",
+          "--namespace=openstack",
+        )
       : undefined,
     apis.includes("gateway.networking.k8s.io") && gateway ? readServedSecrets(kubectl) : undefined,
     gateway ? readCertificates(kubectl) : {},
@@ -184,12 +188,12 @@ async function readPrometheusOperator(kubectl: Kubectl): Promise<Cluster["promet
 }
 
 async function readServedSecrets(kubectl: Kubectl): Promise<string[]> {
-  const names = await kubectl(
-    ...["get", "gateways.gateway.networking.k8s.io", "--namespace=openstack"],
-    "--selector=app.kubernetes.io/part-of=genestack",
-    "--output=jsonpath={.items[*].spec.listeners[*].tls.certificateRefs[*].name}",
+  const ours = ["--namespace=openstack", "--selector=app.kubernetes.io/part-of=genestack"];
+  const gateways = await customItems(kubectl, "gateways.gateway.networking.k8s.io", ...ours);
+  const listeners: { tls?: { certificateRefs?: { name: string }[] } }[] = gateways.flatMap(
+    ({ spec }) => spec.listeners,
   );
-  return names.match(/\S+/g) ?? [];
+  return listeners.flatMap(({ tls }) => tls?.certificateRefs ?? []).map(({ name }) => name);
 }
 
 /** Their keys stay where they are. */
@@ -207,8 +211,8 @@ async function readCertificates(kubectl: Kubectl): Promise<Record<string, string
 
 async function readPending(kubectl: Kubectl): Promise<Record<string, string>> {
   const [certificates, challenges] = await Promise.all([
-    items(kubectl, "certificates.cert-manager.io", "--namespace=openstack"),
-    items(kubectl, "challenges.acme.cert-manager.io", "--namespace=openstack"),
+    customItems(kubectl, "certificates.cert-manager.io", "--namespace=openstack"),
+    customItems(kubectl, "challenges.acme.cert-manager.io", "--namespace=openstack"),
   ]);
   return pendingCertificates(certificates, challenges);
 }

@@ -3,6 +3,7 @@ import { UserError } from "../../lib/error";
 import { kubectlWith, NoCluster } from "../../lib/kubectl";
 import type { Spec } from "../../settings/footprints";
 import type { KubeObject } from "../chart";
+import type { Target } from "../cluster/bind";
 import { type Cluster, readCluster } from "./cluster";
 import { type Finding, textOf } from "./finding";
 import { imageFindings } from "./images";
@@ -26,21 +27,20 @@ const plainTextWarning =
  * Refuses a cluster on which an update would fail, with all reasons at once, and warns of what the cloud will lack. A
  * preview needs no cluster, and is as good as an update where there is one.
  *
- * @param flags select kubectl's cluster; undefined where the preview does not know it yet
  * @param isPrepared false while resources that the cloud depends on may not exist yet
  * @param rendered the services' objects
  * @returns the cluster, if there is one
  */
 export async function preflight(
   chosen: Spec,
-  flags: string[] | undefined,
+  { flags, isReachable }: Target,
   isPrepared: boolean,
   rendered: Promise<KubeObject[]>,
 ): Promise<Cluster | undefined> {
   for (const warning of releaseWarnings(chosen.settings)) void pulumi.log.warn(warning);
   if (chosen.settings.footprint === "base" && !chosen.settings.internalTls)
     void pulumi.log.warn(plainTextWarning);
-  const cluster = flags && (await reachable(chosen, flags));
+  const cluster = flags && (await readIfPossible(chosen, flags, isReachable));
   const isFirst = !cluster || cluster.claims.length === 0;
   if (cluster && !isFirst) {
     const unwatched = await unwatchedWarnings(chosen.settings, kubectlWith(flags));
@@ -66,15 +66,21 @@ export async function preflight(
   return cluster;
 }
 
-/** An update waits longer than a preview: a busy API server is no reason to skip its checks. */
-async function reachable({ settings }: Spec, flags: string[]): Promise<Cluster | undefined> {
+/** An update of a cluster that has answered does not go on without it: it would skip all checks, and the cloud's lock. */
+async function readIfPossible(
+  { settings }: Spec,
+  flags: string[],
+  isReachable: boolean,
+): Promise<Cluster | undefined> {
   const isPreview = pulumi.runtime.isDryRun();
+  const read = (): Promise<Cluster> => readCluster(settings, kubectlWith(flags, isPreview ? undefined : 30));
   try {
-    return await readCluster(settings, kubectlWith(flags, isPreview ? undefined : 30));
+    return await read();
   } catch (error) {
     if (!(error instanceof NoCluster)) throw error;
-    // The provider will say so as well, if it cannot reach it either.
-    if (!isPreview) void pulumi.log.warn(error.message);
+    // Once more, because a busy API server may fail one of the many requests.
+    if (isReachable && !isPreview) return read();
+    if (isReachable || !isPreview) void pulumi.log.warn(`the checks are skipped, because ${error.message}`);
     return undefined;
   }
 }

@@ -1,3 +1,4 @@
+import { messageOf } from "../../lib/error";
 import { type Kubectl, NoCluster } from "../../lib/kubectl";
 import type { KubeObject } from "../chart";
 
@@ -16,3 +17,15 @@ export async function json(kubectl: Kubectl, ...args: string[]): Promise<unknown
 
 export const items = async (kubectl: Kubectl, ...what: string[]): Promise<KubeObject[]> =>
   ((await json(kubectl, "get", ...what, "--output=json")) as { items: KubeObject[] }).items;
+
+/** Objects of a CRD's kind. Their API group may exist without it, as after an update that was interrupted. */
+export async function customItems(kubectl: Kubectl, ...what: string[]): Promise<KubeObject[]> {
+  try {
+    return await items(kubectl, ...what);
+  } catch (error) {
+    // kubectl says the latter while its discovery cache still has the kind.
+    if (/doesn't have a resource type|could not find the requested resource/.test(messageOf(error)))
+      return [];
+    throw error;
+  }
+}

@@ -6,7 +6,7 @@ import type { KubeObject } from "../chart";
 import { namespaceObject } from "../infrastructure/namespace";
 import type { Finding } from "./finding";
 import { type Parents, rejectionOf } from "./gateway-routes";
-import { items } from "./read";
+import { customItems, items } from "./read";
 
 /** A Gateway API that the stack does not install. */
 export interface SiteGateway extends Parents {
@@ -31,10 +31,11 @@ export async function readSiteGateway(kubectl: Kubectl): Promise<SiteGateway> {
     return versions.find(({ name, served }) => name === "v1" && served)?.schema.openAPIV3Schema.properties
       .spec;
   };
-  const [route, backendTls, gateways, [existing]] = await Promise.all([
+  const [route, backendTls, gateways, routes, [existing]] = await Promise.all([
     readSpecSchema("httproutes"),
     readSpecSchema("backendtlspolicies"),
-    items(kubectl, `gateways.${group}`, "--all-namespaces"),
+    customItems(kubectl, `gateways.${group}`, "--all-namespaces"),
+    customItems(kubectl, `httproutes.${group}`, `--namespace=${namespace}`),
     items(kubectl, "namespaces", `--field-selector=metadata.name=${namespace}`),
   ]);
   return {
@@ -46,7 +47,7 @@ export async function readSiteGateway(kubectl: Kubectl): Promise<SiteGateway> {
       ...namespaceObject(namespace).metadata.labels,
       "kubernetes.io/metadata.name": namespace,
     },
-    routes: route ? await items(kubectl, `httproutes.${group}`, `--namespace=${namespace}`) : [],
+    routes,
   };
 }
 
