@@ -182,12 +182,19 @@ const panels = {
 for (const dashboard of ["horizon", "skyline"] as const)
   test(`${dashboard} has panels of further services`, async () => {
     await asAdministrator(dashboard, urls, async (page) => {
+      // A panel shows its buttons even if its requests fail.
+      const failed: string[] = [];
+      page.on("response", (response) => {
+        if (response.status() >= 500) failed.push(`${response.status()} ${response.url()}`);
+      });
       for (const [path, text] of Object.entries(panels[dashboard])) {
         await page.goto(`${urls[dashboard]}${path}`);
         await page
           .waitForFunction(`document.body.innerText.includes("${text}")`)
           .finally(() => screenshot(page, `${dashboard}${path.replaceAll("/", "-")}`));
+        await page.waitForNetworkIdle();
       }
+      assert.deepEqual(failed, []);
     });
   });
 

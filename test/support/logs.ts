@@ -1,5 +1,17 @@
 import assert from "node:assert/strict";
-import { eventually, kubectl, kubectlJson } from "./cloud";
+import { attempt } from "../../lib/run";
+import { eventually, kubectl, kubectlJson, namespace } from "./cloud";
+
+/** The logs of all pods of the services, finished Jobs included. */
+export async function logsByPod(): Promise<Record<string, string>> {
+  const pods = (await kubectl("get", "pods", "-n", namespace, "-o=name")).trim().split("\n");
+  const logs: Record<string, string> = {};
+  for (const pod of pods) {
+    // The autoscaler may have removed it.
+    logs[pod] = (await attempt("kubectl", ["logs", "-n", namespace, pod, "--all-containers"])).stdout;
+  }
+  return logs;
+}
 
 async function logsOf(selector: string): Promise<string> {
   // A pod that the autoscaler has just added has no log yet.

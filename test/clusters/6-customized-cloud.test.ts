@@ -1,0 +1,70 @@
+import assert from "node:assert/strict";
+import { before, test } from "node:test";
+import { servicesOverlay } from "../../local/services-overlay";
+import { up } from "../../local/up";
+import { serviceNames } from "../../settings/schema";
+import { assertAudited } from "../support/audit";
+import { kubectlJson, namespace } from "../support/cloud";
+import { logsByPod } from "../support/logs";
+import { monitoring, query, untilSilent } from "../support/monitoring";
+import { testFiles } from "../support/nested-tests";
+
+/* A new `aio` with all services, and with the settings that each service must implement in its own way. */
+
+const clusterDomain = "k8s.example";
+
+before(async () => {
+  const overlay = servicesOverlay(serviceNames, {
+    ...monitoring,
+    "genestack:audit": true,
+    "genestack:clusterDomain": clusterDomain,
+    "genestack:internalTls": true,
+    "genestack:logFormat": "json",
+    "genestack:region": "dfw",
+  });
+  Object.assign(process.env, await up({ stack: "aio", cluster: "local", overlay, clusterDomain }));
+});
+
+testFiles(
+  ["services/all", "services/catalog", "services/related", "e2e/1-instance", "e2e/1-verify"],
+  "with these settings",
+);
+
+test("Prometheus reads every exporter and each API's certificate, and no alert fires", async () => {
+  await untilSilent();
+  const labels = async (label, expression) =>
+    (await query(`count by (${label}) (${expression})`)).map(({ metric }) => metric[label]).sort();
+  assert.deepEqual(await labels("job", "up == 0"), []);
+  assert.deepEqual(await labels("job", "mysql_up == 1"), ["database"]);
+  assert.deepEqual(await labels("binary", 'openstack_service_up{binary="nova-compute"} == 1'), [
+    "nova-compute",
+  ]);
+  assert.deepEqual(
+    await labels("service", 'probe_ssl_earliest_cert_expiry{job="api"}'),
+    serviceNames.filter((name) => name !== "ceilometer").sort(),
+  );
+});
+
+test("Every API has logged CADF events", () =>
+  assertAudited(serviceNames.filter((name) => !["horizon", "skyline", "ceilometer"].includes(name))));
+
+async function podsThatLogged(texts) {
+  const logs = Object.entries(await logsByPod());
+  assert.ok(logs.length > 50);
+  return logs.filter(([, log]) => texts.some((text) => log.includes(text))).map(([pod]) => pod);
+}
+
+// Some clients only log the error, and continue without the answer.
+test("No pod has logged a certificate that it does not trust, or a failure of its log formatter", async () => {
+  assert.deepEqual(await podsThatLogged(["CERTIFICATE_VERIFY_FAILED", "--- Logging error ---"]), []);
+});
+
+test("No pod has logged a password or a token", async () => {
+  const { items } = await kubectlJson("get", "secrets", "-n", namespace);
+  const passwords = items.flatMap(({ data }) =>
+    data?.password ? [Buffer.from(data.password, "base64").toString()] : [],
+  );
+  assert.ok(passwords.length > serviceNames.length);
+  // Every Fernet token begins like this.
+  assert.deepEqual(await podsThatLogged([...passwords, "gAAAAA"]), []);
+});
