@@ -11,6 +11,8 @@ export interface CacheTls {
   certificate: string;
   /** Secret whose `ca.crt` vouches for it. */
   trust: string;
+  /** Name of its issuer. A change restarts memcached and the proxies, which read the CA only when they start. */
+  issuer?: string;
 }
 
 export interface CacheArgs {
@@ -60,6 +62,7 @@ export class Cache extends pulumi.ComponentResource {
     this.nodeServers = args.tls || args.proxyImage ? proxied : direct;
     this.namespace = args.namespace;
     if (args.restricted) this.endpointLabels = { "app.kubernetes.io/instance": name };
+    const { issuer, ...tls } = args.tls ?? {};
     new HelmChart(
       `${name}-chart`,
       {
@@ -71,9 +74,11 @@ export class Cache extends pulumi.ComponentResource {
           priorityClassName: args.priorityClassName ?? "",
           ...(args.restricted ? { restricted: true } : {}),
           ...(args.proxyImage ? { proxyImage: args.proxyImage } : {}),
-          ...(args.tls ? { tls: { ...args.tls } } : {}),
+          ...(args.tls ? { tls } : {}),
         },
         patches: args.patches,
+        secretVersions:
+          args.tls && issuer ? { [args.tls.certificate]: issuer, [args.tls.trust]: issuer } : undefined,
       },
       { parent: this },
     );

@@ -52,9 +52,14 @@ export function installCache(
     patches,
     proxyImage: haproxy,
     restricted: true,
-    tls: internalTls && { proxyImage: haproxy, certificate: certificate!.secret, trust: internalTls.trust },
+    tls: internalTls && {
+      proxyImage: haproxy,
+      certificate: certificate!.secret,
+      trust: internalTls.trust,
+      issuer: typeof settings.internalTls === "object" ? settings.internalTls.issuer : undefined,
+    },
   };
-  return new Cache("cache", args, after(foundation, certificate?.ready));
+  return new Cache("cache", args, after(foundation, certificate?.ready, ...(internalTls?.ready ?? [])));
 }
 
 type ServerArgs = Pick<

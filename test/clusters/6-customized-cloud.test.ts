@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
+import { python } from "../../components/service/program";
+import { run } from "../../lib/run";
 import { servicesOverlay } from "../../local/services-overlay";
 import { up } from "../../local/up";
 import { serviceNames } from "../../settings/schema";
 import { assertAudited } from "../support/audit";
-import { kubectlJson, namespace } from "../support/cloud";
+import { eventually, kubectl, kubectlJson, namespace, openstack } from "../support/cloud";
 import { logsByPod } from "../support/logs";
 import { monitoring, query, untilSilent } from "../support/monitoring";
 import { testFiles } from "../support/nested-tests";
@@ -13,17 +15,19 @@ import { testFiles } from "../support/nested-tests";
 
 const clusterDomain = "k8s.example";
 
-before(async () => {
+async function deploy(internalTls) {
   const overlay = servicesOverlay(serviceNames, {
     ...monitoring,
     "genestack:audit": true,
     "genestack:clusterDomain": clusterDomain,
-    "genestack:internalTls": true,
+    "genestack:internalTls": internalTls,
     "genestack:logFormat": "json",
     "genestack:region": "dfw",
   });
   Object.assign(process.env, await up({ stack: "aio", cluster: "local", overlay, clusterDomain }));
-});
+}
+
+before(() => deploy(true));
 
 testFiles(
   ["services/all", "services/catalog", "services/related", "e2e/1-instance", "e2e/1-verify"],
@@ -68,3 +72,42 @@ test("No pod has logged a password or a token", async () => {
   // Every Fernet token begins like this.
   assert.deepEqual(await podsThatLogged([...passwords, "gAAAAA"]), []);
 });
+
+test("After a change of the issuer, the APIs work, and so does the cache once its proxy has restarted", async () => {
+  const apiVersion = "cert-manager.io/v1";
+  const secretName = "corp-ca";
+  const items = [
+    {
+      apiVersion,
+      kind: "Certificate",
+      metadata: { name: secretName, namespace: "operators" },
+      spec: { secretName, isCA: true, commonName: "corp", issuerRef: { kind: "Issuer", name: "corp-self" } },
+    },
+    {
+      apiVersion,
+      kind: "Issuer",
+      metadata: { name: "corp-self", namespace: "operators" },
+      spec: { selfSigned: {} },
+    },
+    { apiVersion, kind: "ClusterIssuer", metadata: { name: "corp" }, spec: { ca: { secretName } } },
+  ];
+  await run("kubectl", ["create", "--filename=-"], {
+    input: items.map((item) => JSON.stringify(item)).join("\n"),
+  });
+  await deploy({ issuer: "corp" });
+
+  await kubectl("delete", "pods", "-n", namespace, "-l", "app.kubernetes.io/name=memcached-proxy");
+  const code = `import pymemcache
+print(pymemcache.Client(("cache-proxy.${namespace}.svc", 11211), timeout=5).version())`;
+  await eventually("the cache responds", 90, () =>
+    kubectl("exec", "-n", namespace, "deployment/keystone-api", "-c", "api", "--", python, "-c", code),
+  );
+  await eventually("every API has a trusted certificate", 300, async () => {
+    const results = await query('probe_success{job="api"}');
+    return results.length > 0 && results.every(({ value }) => value[1] === "1");
+  });
+  for (const resource of ["server", "volume", "image", "network", "stack", "secret"])
+    await eventually(`${resource} list`, 120, () => openstack(resource, "list"));
+});
+
+testFiles(["e2e/1-instance"], "with the new issuer");
