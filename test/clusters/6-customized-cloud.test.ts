@@ -1,3 +1,4 @@
+// @timeout 10800
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
 import { python } from "../../components/service/program";
@@ -6,10 +7,13 @@ import { servicesOverlay } from "../../local/services-overlay";
 import { up } from "../../local/up";
 import { serviceNames } from "../../settings/schema";
 import { assertAudited } from "../support/audit";
+import { assertVerified } from "../support/ceph";
 import { eventually, kubectl, kubectlJson, namespace, openstack } from "../support/cloud";
 import { logsByPod } from "../support/logs";
 import { monitoring, query, untilSilent } from "../support/monitoring";
 import { testFiles } from "../support/nested-tests";
+import { genestack, takeBackup } from "../support/operator";
+import { copyStackFiles } from "../support/stack-copy";
 
 /* A new `aio` with all services, and with the settings that each service must implement in its own way. */
 
@@ -25,14 +29,13 @@ async function deploy(internalTls) {
     "genestack:region": "dfw",
   });
   Object.assign(process.env, await up({ stack: "aio", cluster: "local", overlay, clusterDomain }));
+  // The stack file has its salt now.
+  copyStackFiles();
 }
 
 before(() => deploy(true));
 
-testFiles(
-  ["services/all", "services/catalog", "services/related", "e2e/1-instance", "e2e/1-verify"],
-  "with these settings",
-);
+testFiles(["services/all", "services/catalog", "services/related", "e2e/1-instance"], "with these settings");
 
 test("Prometheus reads every exporter and each API's certificate, and no alert fires", async () => {
   await untilSilent();
@@ -51,6 +54,12 @@ test("Prometheus reads every exporter and each API's certificate, and no alert f
 
 test("Every API has logged CADF events", () =>
   assertAudited(serviceNames.filter((name) => !["horizon", "skyline", "ceilometer"].includes(name))));
+
+test("The checks find nothing, and the node commands read Nova and Neutron", async () => {
+  assert.deepEqual(JSON.parse(await genestack("check", "--stack=aio", "--json")).findings, []);
+  const [node] = (await kubectlJson("get", "nodes")).items;
+  assert.match(await genestack("node", "undrain", node.metadata.name, "--yes"), /Enable nova-compute\nDone/);
+});
 
 async function podsThatLogged(texts) {
   const logs = Object.entries(await logsByPod());
@@ -71,6 +80,14 @@ test("No pod has logged a password or a token", async () => {
   assert.ok(passwords.length > serviceNames.length);
   // Every Fernet token begins like this.
   assert.deepEqual(await podsThatLogged([...passwords, "gAAAAA"]), []);
+});
+
+test("All databases are backed up and restored", async () => {
+  const backup = await takeBackup();
+  await openstack("network", "create", "after-backup");
+  await genestack("restore", backup, "--stack=aio", "--yes");
+  assert.deepEqual(await openstack("network", "list", "--name=after-backup"), []);
+  await assertVerified();
 });
 
 test("After a change of the issuer, the APIs work, and so does the cache once its proxy has restarted", async () => {
