@@ -95,6 +95,8 @@ function checkClass(cluster: Given, name: string | undefined): Finding[] {
           remedy:
             "set genestack:gateway.class to one of them, unless this stack may replace the Gateway API CRDs",
           blocks: "nothing",
+          // A running cloud may add the gateway. Once its class exists, there is no finding.
+          warnsAlways: true,
         },
       ]
     : [

@@ -183,6 +183,14 @@ test("A gateway needs the API, its class, and cert-manager for an issuer", async
   assert.deepEqual(await whats({ ...names, apis: [...names.apis, "cert-manager.io"] }), []);
 });
 
+test("An update that would install Envoy Gateway beside another controller warns of its CRDs", async () => {
+  const gateway = { certificate: { authority: {} } };
+  const [found, ...others] = await findings(names, { gateway });
+  assert.match(found!.remedy, /replace the Gateway API CRDs$/);
+  assert.deepEqual([found!.warnsAlways, others], [true, []]);
+  assert.deepEqual(await findings({ ...names, gatewayClasses: ["public", "genestack"] }, { gateway }), []);
+});
+
 test("Internal TLS needs BackendTLSPolicy, unless the stack installs the Gateway API", async () => {
   const siteGateway = {
     hasTimeouts: true,
