@@ -155,6 +155,6 @@ test("The preflight detects an HTTPRoute CRD without timeouts, with which the AP
   const { hasTimeouts, hasBackendTls } = await readSiteGateway(other.kubectl);
   assert.deepEqual({ hasTimeouts, hasBackendTls }, { hasTimeouts: false, hasBackendTls: false });
   await other.kubectl("create", "namespace", namespace);
-  const { stderr } = await attempt("kubectl", onOther, applying(route("all")));
+  const { stderr } = await attempt("kubectl", [...onOther, "--validate=false"], applying(route("all")));
   assert.match(stderr, /timeouts: field not declared in schema/);
 });
