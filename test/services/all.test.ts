@@ -161,40 +161,38 @@ test("Heat has resource types of the further services", async () => {
     assert.ok(types.includes(`"OS::${type}"`), type);
 });
 
-/** Path of a panel -> what it shows once it has loaded. */
-const panels = {
-  horizon: {
-    "/project/dnszones/": "Create Zone",
-    "/project/load_balancer/": "Create Load Balancer",
-    "/project/clusters": "Create Cluster",
-    "/admin/ironic/": "Enroll Node",
-    "/masakaridashboard/segments/": "Create Segment",
-  },
-  skyline: {
-    "/network/dns/zones": "Create Zone",
-    "/network/load-balancers": "Create Loadbalancer",
-    "/container-infra/clusters": "Create Cluster",
-    "/compute/baremetal-node-admin": "Create Node",
-    "/ha/segments-admin": "Create Segment",
-  },
+/** A panel's path, its text once it has loaded, and the request that fills its table. */
+const panels: Record<"horizon" | "skyline", [string, string, RegExp][]> = {
+  horizon: [
+    ["/project/dnszones/", "Create Zone", /\/api\/dns\/v2\/zones\//],
+    ["/project/load_balancer/", "Create Load Balancer", /\/api\/lbaas\/loadbalancers\//],
+    ["/project/clusters", "Create Cluster", /\/api\/container_infra\/clusters\//],
+    ["/admin/ironic/", "Enroll Node", /\/api\/ironic\/nodes\//],
+    ["/masakaridashboard/segments/", "Create Segment", /\/masakaridashboard\/segments\//],
+  ],
+  skyline: [
+    ["/network/dns/zones", "Create Zone", /\/designate\/.*\/zones/],
+    ["/network/load-balancers", "Create Loadbalancer", /\/octavia\/.*\/loadbalancers/],
+    ["/container-infra/clusters", "Create Cluster", /\/magnum\/.*\/clusters/],
+    ["/compute/baremetal-node-admin", "Create Node", /\/ironic\/.*\/nodes/],
+    ["/ha/segments-admin", "Create Segment", /\/masakari\/.*\/segments/],
+  ],
 };
 
 for (const dashboard of ["horizon", "skyline"] as const)
   test(`${dashboard} has panels of further services`, async () => {
     await asAdministrator(dashboard, urls, async (page) => {
-      // A panel shows its buttons even if its requests fail.
-      const failed: string[] = [];
-      page.on("response", (response) => {
-        if (response.status() >= 500) failed.push(`${response.status()} ${response.url()}`);
-      });
-      for (const [path, text] of Object.entries(panels[dashboard])) {
-        await page.goto(`${urls[dashboard]}${path}`);
+      for (const [path, text, request] of panels[dashboard]) {
+        // A panel shows its buttons even if its request fails.
+        const [response] = await Promise.all([
+          page.waitForResponse((response) => request.test(response.url())),
+          page.goto(`${urls[dashboard]}${path}`),
+        ]);
         await page
           .waitForFunction(`document.body.innerText.includes("${text}")`)
           .finally(() => screenshot(page, `${dashboard}${path.replaceAll("/", "-")}`));
-        await page.waitForNetworkIdle();
+        assert.equal(response.status(), 200, response.url());
       }
-      assert.deepEqual(failed, []);
     });
   });
 
