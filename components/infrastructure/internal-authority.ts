@@ -28,7 +28,8 @@ export class InternalAuthority extends pulumi.ComponentResource {
   readonly trust: string;
   /** What must be ready before a client can start. */
   readonly ready: pulumi.Resource[];
-  private readonly issuer: string;
+  /** Name of the ClusterIssuer. */
+  readonly issuer: string;
   private readonly clusterDomain: string;
   private readonly issuerReady: pulumi.Resource[];
 

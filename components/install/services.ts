@@ -56,7 +56,6 @@ export function installServices(
     },
     all: all.promise,
     publicUrlOf: (name) => exposures(name, settings)[0]![1].publicUrl,
-    gatewayCa: gatewayCaOf(settings),
   };
   for (const { name, kind } of definitions.filter(({ name }) => settings.services.includes(name))) {
     const catalog = Object.values(services).filter(({ endpoints }) => Object.keys(endpoints).length > 0);
@@ -79,6 +78,7 @@ function commonArgs<Name extends ServiceName>(
     ...(ceph && usesCeph && { uses: [ceph] }),
     ...(main?.[1] ?? { publicUrl: "" }),
     exposed: Object.fromEntries(others),
+    gatewayCa: gatewayCaOf(settings),
     routesAfter: gateway?.definitions,
     namespace: "openstack",
     region: settings.region,

@@ -256,6 +256,11 @@ export interface Workload
    * Only for code that neither writes nor locks in such a transaction. Default: none.
    */
   replicaReads?: Record<string, "all" | "asynchronous">;
+  /**
+   * It verifies public endpoints or other servers outside the cluster with the CA file of its internal clients, or reads that
+   * file only at startup. See ca-bundle.ts. Default: false.
+   */
+  caBundle?: boolean;
   /** It keeps running through a restore, because it neither registers in the database nor caches its rows. Default: false. */
   stateless?: boolean;
 }

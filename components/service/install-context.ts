@@ -2,7 +2,6 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { Config } from "../../releases/catalogue/types";
 import type { Component } from "../../releases/versions";
 import type { CloudSpec } from "./cloud-spec";
-import type { GatewayCa } from "./gateway-ca";
 import type { IdentityService, OpenStackService, OpenStackServiceArgs } from "./service";
 
 /** What `Cloud` passes to the static method `install` of a service's class. */
@@ -21,5 +20,4 @@ export type InstallContext<Spec extends CloudSpec = CloudSpec> = Spec & {
   /** All services, including those that are installed later. */
   all: Promise<OpenStackService[]>;
   publicUrlOf: (name: Component) => string;
-  gatewayCa?: GatewayCa;
 };

@@ -33,7 +33,7 @@ export const limitsEnvironment = ({ name, limits }: ServiceDescription): EnvValu
     ? [{ name: environmentName(limitsGroup, "endpoint_id"), secret: limitsSecret(name), key: "endpoint_id" }]
     : [];
 
-/** oslo.limit before 2.7 asks Keystone at its public URL, whatever the options say. */
+/** oslo.limit before 2.7 asks Keystone at its public URL, whatever the options say. Its workloads also need `caBundle`. */
 export function limitsEgress({ limits }: ServiceDescription, keystone?: { publicUrl: string }): number[] {
   if (!limits || !keystone) return [];
   const { protocol, port } = new URL(keystone.publicUrl);

@@ -2,6 +2,7 @@ import { optionTypes } from "../../releases/catalogue/check";
 import { policyFile } from "../../releases/catalogue/policies";
 import { coresOf, mebibytes, withMemoryLimit } from "../infrastructure/resources";
 import { awaitConnections } from "./await-connections";
+import { caBundleTexts, withCaBundle } from "./ca-bundle";
 import {
   type Configuration,
   mergeConfiguration,
@@ -62,11 +63,14 @@ function allPods(description: ServiceDescription, around: Surroundings, config: 
     pod({ ...job, dependsOn: [...running, ...(job.dependsOn ?? [])] }),
   );
   return {
-    workloads: mapValues(workloads, (workload, name) => ({
-      ...trusting(workloadValues(name, description, around, config)),
-      resources: around.resources && withDefaults(around.resources, around),
-      dependsOn: [...Object.keys(before).map((job) => `Job/${job}`), ...(workload.dependsOn ?? [])],
-    })),
+    workloads: mapValues(workloads, (workload, name) => {
+      const own = trusting(workloadValues(name, description, around, config));
+      return {
+        ...(workload.caBundle ? withCaBundle(own, around) : own),
+        resources: around.resources && withDefaults(around.resources, around),
+        dependsOn: [...Object.keys(before).map((job) => `Job/${job}`), ...(workload.dependsOn ?? [])],
+      };
+    }),
     jobs: mapValues({ ...before, ...after }, (job) => ({
       resources: jobResources(around),
       ...trusting(awaiting(job), [trustVariable]),
@@ -126,6 +130,7 @@ function files(
   const { policies = {} } = around;
   const texts = {
     ...description.texts,
+    ...caBundleTexts(description, around),
     ...(Object.keys(policies).length > 0 ? { [policyFile]: renderPolicies(policies) } : {}),
   };
   const programs = [...new Set(used)].filter(

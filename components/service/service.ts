@@ -13,6 +13,7 @@ import { checkGiven, objectsCheck } from "./check";
 import type { Configuration } from "./configuration";
 import { hasUser, mainWorkload, type ServiceDescription } from "./description";
 import { filledSecret } from "./filled-secret";
+import type { GatewayCa } from "./gateway-ca";
 import { hostDatabasePolicies } from "./host-network";
 import { decoupleJobs } from "./job-config";
 import { limitsSecrets } from "./limits";
@@ -41,6 +42,8 @@ export interface OpenStackServiceArgs<Options = Configuration> {
   nodePort?: number;
   /** What leads to the API under the host of `publicUrl`. Default: something that others take care of. */
   gateway?: GatewayReference;
+  /** The CA of the public endpoints. Default: a public CA. */
+  gatewayCa?: GatewayCa;
   /** What must be there before a gateway can lead to it: the definitions of the Gateway API. Default: they are. */
   routesAfter?: pulumi.Resource[];
   /** The same for the service's further workloads that clients use, by their names, such as novncproxy. */
@@ -326,7 +329,9 @@ function surroundings(
     internalTls: internalTls && {
       certificate: certificateOf(description),
       trust: { services: internalTls.trust, database: args.database.trust },
+      issuer: internalTls.issuer,
     },
+    gatewayCa: args.gatewayCa,
     keystone: keystone && {
       internalUrl: keystone.internalUrl,
       publicUrl: keystone.publicUrl,

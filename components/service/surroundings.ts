@@ -1,6 +1,7 @@
 import type { Policies } from "../../releases/catalogue/policies";
 import type { GatewayReference } from "../infrastructure/gateway";
 import type { Configuration } from "./configuration";
+import type { GatewayCa } from "./gateway-ca";
 import type { ResourceValues } from "./values";
 
 /** All that a service's objects depend on beside its description, as plain values. */
@@ -51,7 +52,10 @@ export interface Surroundings {
     certificate: string;
     /** Secrets whose `ca.crt` vouches for other services and the queue, and for the database. */
     trust: { services: string; database: string };
+    /** Name of the ClusterIssuer. */
+    issuer?: string;
   };
+  gatewayCa?: GatewayCa;
   /** Nothing for Keystone itself. */
   keystone?: {
     internalUrl: string;

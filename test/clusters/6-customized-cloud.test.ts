@@ -8,7 +8,7 @@ import { up } from "../../local/up";
 import { serviceNames } from "../../settings/schema";
 import { assertAudited } from "../support/audit";
 import { assertVerified } from "../support/ceph";
-import { eventually, kubectl, kubectlJson, namespace, openstack } from "../support/cloud";
+import { endpoints, eventually, kubectl, kubectlJson, namespace, openstack } from "../support/cloud";
 import { logsByPod } from "../support/logs";
 import { monitoring, query, untilSilent } from "../support/monitoring";
 import { testFiles } from "../support/nested-tests";
@@ -19,7 +19,7 @@ import { copyStackFiles } from "../support/stack-copy";
 
 const clusterDomain = "k8s.example";
 
-async function deploy(internalTls) {
+async function deploy(internalTls, more = {}) {
   const overlay = servicesOverlay(serviceNames, {
     ...monitoring,
     "genestack:audit": true,
@@ -27,6 +27,7 @@ async function deploy(internalTls) {
     "genestack:internalTls": internalTls,
     "genestack:logFormat": "json",
     "genestack:region": "dfw",
+    ...more,
   });
   Object.assign(process.env, await up({ stack: "aio", cluster: "local", overlay, clusterDomain }));
   // The stack file has its salt now.
@@ -90,6 +91,29 @@ test("All databases are backed up and restored", async () => {
   await assertVerified();
 });
 
+const limits = {
+  glance: {
+    image_size_total: 1000,
+    image_stage_total: 1000,
+    image_count_total: 50,
+    image_count_uploading: 5,
+  },
+  nova: { servers: 5, "class:VCPU": 1, "class:MEMORY_MB": 8192, "class:DISK_GB": 100 },
+};
+
+/** The default releases of both read their limits at Keystone's public endpoint. */
+async function unifiedLimits() {
+  for (const [service, resources] of Object.entries(limits))
+    for (const [resource, limit] of Object.entries(resources)) {
+      const options = [`--service=${service}`, "--region=dfw", `--default-limit=${limit}`];
+      await openstack("registered", "limit", "create", ...options, resource);
+    }
+  return {
+    "genestack:glance": { config: { "glance-api.conf": { DEFAULT: { use_keystone_limits: true } } } },
+    "genestack:nova": { config: { "nova.conf": { quota: { driver: "nova.quota.UnifiedLimitsDriver" } } } },
+  };
+}
+
 test("After a change of the issuer, the APIs work, and so does the cache once its proxy has restarted", async () => {
   const apiVersion = "cert-manager.io/v1";
   const secretName = "corp-ca";
@@ -111,7 +135,7 @@ test("After a change of the issuer, the APIs work, and so does the cache once it
   await run("kubectl", ["create", "--filename=-"], {
     input: items.map((item) => JSON.stringify(item)).join("\n"),
   });
-  await deploy({ issuer: "corp" });
+  await deploy({ issuer: "corp" }, await unifiedLimits());
 
   await kubectl("delete", "pods", "-n", namespace, "-l", "app.kubernetes.io/name=memcached-proxy");
   const code = `import pymemcache
@@ -125,6 +149,17 @@ print(pymemcache.Client(("cache-proxy.${namespace}.svc", 11211), timeout=5).vers
   });
   for (const resource of ["server", "volume", "image", "network", "stack", "secret"])
     await eventually(`${resource} list`, 120, () => openstack(resource, "list"));
+  const { skyline } = await endpoints();
+  assert.equal((await fetch(`${skyline}/api/openstack/dfw/keystone/v3`)).status, 200);
 });
 
-testFiles(["e2e/1-instance"], "with the new issuer");
+test("Nova refuses an instance above its unified limit", async () => {
+  await openstack("flavor", "create", "--vcpus=2", "--ram=128", "--disk=1", "two-vcpus");
+  await assert.rejects(
+    openstack("server", "create", "--image=tiny", "--flavor=two-vcpus", "--network=external", "refused"),
+    /class:VCPU is over limit of 1/,
+  );
+});
+
+// These create an instance and images, within the limits.
+testFiles(["e2e/1-instance", "services/related"], "with the new issuer and unified limits");

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { before, test } from "node:test";
 import { connect } from "node:tls";
 import { python } from "../../components/service/program";
-import { endpoints, eventually, kubectl, namespace } from "../support/cloud";
+import { endpoints, eventually, kubectl, namespace, openstack } from "../support/cloud";
 import { asAdministrator } from "../support/dashboards";
 import { headersOf } from "../support/services";
 
@@ -15,7 +15,7 @@ let headers: Record<string, string>;
 
 before(async () => {
   urls = await endpoints();
-  headers = { ...(await headersOf()), accept: "application/json" };
+  headers = { ...(await headersOf()), accept: "application/json", "client-id": randomUUID() };
 });
 
 async function call(method: string, url: string, body?: object): Promise<any> {
@@ -128,4 +128,44 @@ conf = service.prepare_service(["poll"])
 samples = cinder.VolumeSizePollster(conf).get_samples(None, {}, discovery.VolumeDiscovery(conf).discover(None))
 print(*[sample.resource_metadata["volume_type"] for sample in samples if sample.resource_id == "${volume.id}"])`;
   assert.equal((await inPod("deployment/ceilometer-central", python, "-c", code)).trim(), type);
+});
+
+test("Heat creates a remote stack, for which it calls its public endpoint", async (context) => {
+  const { id: project } = await openstack("project", "show", "admin");
+  const version = { heat_template_version: "2018-08-31" };
+  const remote = JSON.stringify({ ...version, outputs: { text: { value: "remote" } } });
+  const { stack } = await call("POST", `${urls.heat}/v1/${project}/stacks`, {
+    stack_name: `related-${randomUUID().slice(0, 8)}`,
+    template: {
+      ...version,
+      resources: { remote: { type: "OS::Heat::Stack", properties: { template: remote } } },
+      outputs: { text: { value: { get_attr: ["remote", "outputs", "text"] } } },
+    },
+  });
+  const url = stack.links[0].href;
+  context.after(() => call("DELETE", url));
+  const created = await eventually("its creation has ended", 120, async () => {
+    const found = (await get(url)).stack;
+    return found.stack_status !== "CREATE_IN_PROGRESS" && found;
+  });
+  assert.equal(created.stack_status, "CREATE_COMPLETE", created.stack_status_reason);
+  assert.equal(created.outputs[0].output_value, "remote");
+});
+
+test("Zaqar notifies a public endpoint with the subscriber's trust", async (context) => {
+  const name = `related-${randomUUID().slice(0, 8)}`;
+  const queue = `${urls.zaqar}/v2/queues/${name}`;
+  await call("PUT", queue, {});
+  context.after(() => call("DELETE", queue));
+  await call("POST", `${queue}/subscriptions`, {
+    subscriber: `trust+${urls.glance}/v2/images`,
+    options: { post_data: JSON.stringify({ name }) },
+  });
+  await call("POST", `${queue}/messages`, { messages: [{ body: {} }] });
+  const { id } = await eventually(
+    "Glance has the image",
+    60,
+    async () => (await get(`${urls.glance}/v2/images?name=${name}`)).images[0],
+  );
+  await call("DELETE", `${urls.glance}/v2/images/${id}`);
 });

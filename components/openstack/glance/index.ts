@@ -152,6 +152,7 @@ export function glance({
     Object.entries(stores).map(([name, chosen]) => store(name, chosen).access),
   );
   const { egress, publicPorts } = storesEgress(stores, objectStorage);
+  const limits = given?.["glance-api.conf"]?.DEFAULT?.use_keystone_limits;
   return {
     name: "glance",
     catalog: [{ type: endpoints.api.type, name: "glance", workload: "api" }],
@@ -159,7 +160,7 @@ export function glance({
     databases: { glance: "database" },
     messaging: true,
     clients: [keyManagerClient],
-    limits: given?.["glance-api.conf"]?.DEFAULT?.use_keystone_limits,
+    limits,
     workloads: {
       api: {
         ...(isStandalone ? standalone : underUwsgi),
@@ -167,6 +168,7 @@ export function glance({
         health: "/healthcheck",
         stateless: true,
         replicaReads: { glance: "all" },
+        caBundle: limits,
         // Time to finish the upload of a large image: told to stop, it would end at once.
         gracePeriod: 300,
         leave: noClients(port),

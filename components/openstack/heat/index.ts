@@ -132,6 +132,7 @@ export function heat({
         // Which types of resources users may have.
         enforces: "all",
         replicaReads: { heat: "all" },
+        caBundle: true,
         env: [
           { name: "OS_DEFAULT__AUTH_ENCRYPTION_KEY", secret: encryption.secret, key: encryption.key },
           { name: "OS_DEFAULT__STACK_DOMAIN_ADMIN_PASSWORD", secret: "heat-domain-admin", key: "password" },

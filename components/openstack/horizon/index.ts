@@ -168,6 +168,7 @@ export function horizon({
     workloads: {
       dashboard: {
         ...dashboard,
+        caBundle: objectStorage?.startsWith("https:"),
         // Into the volume that stays while the pod does: a container that is restarted finds them.
         init: {
           files: {

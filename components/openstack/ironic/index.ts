@@ -28,10 +28,10 @@ export class Ironic<const Given = object> extends OpenStackService {
     super("Ironic", name, ironic(args), args, opts);
   }
 
-  static install({ settings, args, opts, get, gatewayCa }: InstallContext<IronicSpec>): Ironic {
+  static install({ settings, args, opts, get }: InstallContext<IronicSpec>): Ironic {
     const { agent, network } = settings.ironic;
     const uses = network && [get("neutron")];
-    return new Ironic("ironic", { ...args("ironic"), agent, network, gatewayCa, uses }, opts);
+    return new Ironic("ironic", { ...args("ironic"), agent, network, uses }, opts);
   }
 }
 

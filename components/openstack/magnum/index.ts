@@ -29,10 +29,10 @@ export class Magnum<const Given = object> extends OpenStackService {
     super("Magnum", name, magnum(args), args, opts);
   }
 
-  static install({ settings, args, opts, gatewayCa }: InstallContext<MagnumSpec>): Magnum {
+  static install({ settings, args, opts }: InstallContext<MagnumSpec>): Magnum {
     const { managementCluster } = settings.magnum;
     const octaviaProvider = octaviaProviderOf(settings);
-    return new Magnum("magnum", { ...args("magnum"), managementCluster, gatewayCa, octaviaProvider }, opts);
+    return new Magnum("magnum", { ...args("magnum"), managementCluster, octaviaProvider }, opts);
   }
 }
 

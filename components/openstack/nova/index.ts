@@ -178,6 +178,7 @@ export function nova(args: NovaSurroundings) {
   const isLibvirt = compute.driver === "libvirt";
   const vnc = args.config?.["nova.conf"]?.vnc;
   const logLevels = args.config?.["nova.conf"]?.DEFAULT?.default_log_levels;
+  const limits = args.config?.["nova.conf"]?.quota?.driver === "nova.quota.UnifiedLimitsDriver";
   const vencrypt = isLibvirt && usesVencrypt(vnc);
   const agents = computeWorkloads(compute, computeGroups, computeFiles, vencrypt);
   const certified =
@@ -195,7 +196,7 @@ export function nova(args: NovaSurroundings) {
     messaging: true,
     caching: true,
     clients: ["service_user", "placement", "neutron", "cinder", keyManagerClient],
-    limits: args.config?.["nova.conf"]?.quota?.driver === "nova.quota.UnifiedLimitsDriver",
+    limits,
     workloads: {
       // No StatefulSets as the ones below: they take no messages but replies, and scale with their load.
       api: {
@@ -204,6 +205,7 @@ export function nova(args: NovaSurroundings) {
         volumes: applications.apiVolumes,
         // Never `nova`, which cell0 would inherit: scripts/nova_api.py.
         replicaReads: { nova_api: "all" },
+        caBundle: limits,
         files: ofApis,
         dependsOn: ["StatefulSet/conductor", "StatefulSet/scheduler"],
       },
@@ -219,6 +221,7 @@ export function nova(args: NovaSurroundings) {
         init: awaitPlacement,
         // The periodic tasks of the compute nodes, which never read cell0.
         replicaReads: { nova: "asynchronous" },
+        caBundle: limits,
       }),
       scheduler: consumer(scheduler, {
         env: pools,

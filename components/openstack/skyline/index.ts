@@ -1,10 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config as options } from "../../../releases/catalogue/types";
 import { skylinePages } from "../../../releases/services";
+import { caBundleFile } from "../../service/ca-bundle";
 import { objectStorageOrigin } from "../../service/ceph-settings";
 import type { Pod, ServiceDescription } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
-import { authorityFile } from "../../service/internal-tls";
 import { environment, portBehindProxy, PROGRAMS, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { originOf, portsOf } from "../../service/service-url";
@@ -66,10 +66,11 @@ export function skyline({
   services,
   objectStorage,
   internalTls,
+  gatewayCa,
   release = "",
 }: Pick<
   SkylineArgs,
-  "namespace" | "region" | "publicUrl" | "nodePort" | "workers" | "config" | "objectStorage"
+  "namespace" | "region" | "publicUrl" | "nodePort" | "workers" | "config" | "objectStorage" | "gatewayCa"
 > & {
   internalTls?: object;
   release?: string;
@@ -91,6 +92,8 @@ export function skyline({
   const swift = service_mapping["object-store"];
   if (objectStorage && swift)
     paths.push([`${nginx_prefix}/${region.toLowerCase()}/${swift}`, `${objectStorage}/swift`]);
+  const hasTlsUpstreams = Boolean(internalTls) || objectStorage?.startsWith("https:");
+  const authority = caBundleFile({ internalTls, gatewayCa }) ?? "/etc/ssl/certs/ca-certificates.crt";
   // Since 2025.2 it passes the URL to SQLAlchemy, whose default driver is not installed.
   const dialect = release < "2025.2" ? "mysql" : "mysql+pymysql";
   return {
@@ -111,6 +114,7 @@ export function skyline({
         databases: [],
         stateless: true,
         files: ["nginx.conf"],
+        caBundle: hasTlsUpstreams,
         dependsOn: ["Service/api"],
       },
       api: {
@@ -147,8 +151,8 @@ export function skyline({
     texts: {
       "nginx.conf": nginxConfiguration({
         ...{ ...files, workers, secure },
-        ...(objectStorage?.startsWith("https:") && { authority: "/etc/ssl/certs/ca-certificates.crt" }),
-        ...(internalTls ? { port: portBehindProxy(files.port), authority: authorityFile } : {}),
+        ...(hasTlsUpstreams && { authority }),
+        ...(internalTls ? { port: portBehindProxy(files.port) } : {}),
         direct: nodePort !== undefined,
         api: originOf("skyline-api", apiPort, { namespace, internalTls }),
         services: Object.fromEntries(paths),

@@ -76,6 +76,8 @@ export function zaqar(args: ZaqarSurroundings) {
           { name: environmentName("signed_url", "secret_key"), secret: "zaqar-signed-url", key: "password" },
         ],
         dependsOn: ["StatefulSet/store"],
+        // It creates trusts at Keystone's public endpoint.
+        caBundle: true,
       },
       ...store.workloads,
     },

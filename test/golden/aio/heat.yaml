@@ -576,6 +576,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: heat-domain-admin
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/trust-bundle/ca.crt
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -639,7 +641,102 @@ spec:
               readOnly: true
             - mountPath: /var/lib/heat
               name: state
+            - mountPath: /etc/trust-bundle
+              name: trust-bundle
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - sh
+            - -c
+            - |
+              set -eu
+              bundle=$1 python=$2
+              shift 2
+              public=/etc/ssl/certs/ca-certificates.crt
+              [ -s "$public" ] || public=$("$python" -m certifi)
+              for file in "$public" "$@"; do
+                if [ -s "$file" ]; then cat "$file" && echo; fi
+              done >"$bundle"
+            - trust-bundle
+            - /etc/trust-bundle/ca.crt
+            - /var/lib/openstack/bin/python
+            - /etc/gateway-ca/ca.crt
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database.openstack.svc:3306/heat?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/heat
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_TRUSTEE__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
+            - name: OS_DEFAULT__AUTH_ENCRYPTION_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: key
+                  name: heat-encryption
+            - name: OS_DEFAULT__STACK_DOMAIN_ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-domain-admin
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/trust-bundle/ca.crt
+          image: genestack.local/openstack:2024.1
+          imagePullPolicy: IfNotPresent
+          name: trust-bundle
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/heat
+              name: config
+              readOnly: true
+            - mountPath: /etc/gateway-ca
+              name: gateway-ca
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/heat
+              name: state
+            - mountPath: /etc/trust-bundle
+              name: trust-bundle
       securityContext:
         fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
@@ -686,6 +783,17 @@ spec:
                   name: heat-connected-py-3b29902a4fbc
         - emptyDir: {}
           name: state
+        - emptyDir:
+            sizeLimit: 16Mi
+          name: trust-bundle
+        - name: gateway-ca
+          secret:
+            defaultMode: 288
+            items:
+              - key: ca.crt
+                path: ca.crt
+            optional: true
+            secretName: gateway-certificate
   updateStrategy:
     type: RollingUpdate
 ---
