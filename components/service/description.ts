@@ -59,7 +59,7 @@ export interface ServiceDescription<Options = Configuration> {
   /** Jobs that must be done before the workloads start or change, one after the other. Repeating them does no harm. */
   migrations: Record<string, string[]>;
   /** Further Jobs before the workloads. Repeating them does no harm. */
-  jobs?: Record<string, Pod>;
+  jobs?: Record<string, Job>;
   /** Jobs once all workloads run what they shall run: what must not be done under older programs. Repeatable. */
   afterwards?: Record<string, Pod>;
   /**
@@ -204,6 +204,11 @@ export interface Pod extends Pick<
   enforces?: "all" | string[];
   /** Beside configuration, /tmp and an empty /var/lib/<name>. */
   volumes?: Record<string, VolumeValues>;
+}
+
+export interface Job extends Pod {
+  /** It calls a server outside the cloud, so it keeps the public CAs. Default: with internal TLS, it trusts only that CA. */
+  trustsPublicCas?: boolean;
 }
 
 export interface Workload

@@ -71,9 +71,9 @@ function allPods(description: ServiceDescription, around: Surroundings, config: 
         dependsOn: [...Object.keys(before).map((job) => `Job/${job}`), ...(workload.dependsOn ?? [])],
       };
     }),
-    jobs: mapValues({ ...before, ...after }, (job) => ({
+    jobs: mapValues({ ...before, ...after }, (job, name) => ({
       resources: jobResources(around),
-      ...trusting(awaiting(job), [trustVariable]),
+      ...trusting(awaiting(job), description.jobs?.[name]?.trustsPublicCas ? [] : [trustVariable]),
     })),
     cronJobs: mapValues(cronJobs, (job) => ({
       ...trusting(awaiting(pod(job)), [trustVariable]),

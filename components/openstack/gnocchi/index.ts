@@ -83,6 +83,8 @@ export function gnocchi(args: GnocchiSurroundings) {
     jobs: {
       "store-upgrade": {
         command: [...upgradeStore, "--skip-index", "--skip-archive-policies-creation"],
+        // botocore reads REQUESTS_CA_BUNDLE too.
+        trustsPublicCas: store.type === "s3",
         ...storing,
       },
     },

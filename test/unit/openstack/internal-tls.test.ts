@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { gnocchi } from "../../../components/openstack/gnocchi";
 import { heat } from "../../../components/openstack/heat";
 import { placement } from "../../../components/openstack/placement";
 import { serviceValues } from "../../../components/service/service-values";
@@ -69,4 +70,18 @@ test("every port has a proxy that speaks TLS, also of programs that take any num
     !Object.values(volumes!).some(({ secret }) => secret === "nova-tls"),
     "the program itself needs no key",
   );
+});
+
+test("Gnocchi's Job verifies an S3 store with the same CAs as its API", () => {
+  const store = { type: "s3", endpoint: "https://s3.example.org", bucket: "measures", secret: "s3" } as const;
+  const own = gnocchi({
+    store,
+    storage: { size: "1Gi", accessMode: "ReadWriteMany" },
+    database: { host: "database", port: 3306 },
+    internalTls,
+  });
+  const { jobs, workloads } = serviceValues(own, around({ internalTls, proxyImage }));
+  for (const pod of [jobs!["store-upgrade"]!, workloads.api!])
+    assert.equal(variable(pod, "REQUESTS_CA_BUNDLE"), undefined);
+  assert.equal(variable(jobs!.register!, "REQUESTS_CA_BUNDLE"), authority);
 });
