@@ -8,6 +8,12 @@ export async function auditLog(service: string): Promise<string[]> {
   return log.split("\n").filter((line) => line.includes("schemas.dmtf.org/cloud/audit"));
 }
 
+/** In a JSON log, the event is the record's message. */
+function eventIn(line: string) {
+  const { payload, message } = JSON.parse(line.slice(line.indexOf('{"'), line.lastIndexOf("}") + 1));
+  return payload ?? eventIn(message);
+}
+
 /** Asserts that each service has logged CADF events of a known user, and no token. */
 export async function assertAudited(services: string[]): Promise<void> {
   const silent = [];
@@ -19,9 +25,7 @@ export async function assertAudited(services: string[]): Promise<void> {
       false,
       `${service} logs a token`,
     );
-    const events = lines.map(
-      (line) => JSON.parse(line.slice(line.indexOf('{"'), line.lastIndexOf("}") + 1)).payload,
-    );
+    const events = lines.map(eventIn);
     if (
       !events.some(
         ({ outcome, initiator, target }) =>
