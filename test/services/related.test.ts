@@ -143,7 +143,14 @@ test("Heat creates a remote stack, for which it calls its public endpoint", asyn
     },
   });
   const url = stack.links[0].href;
-  context.after(() => call("DELETE", url));
+  context.after(async () => {
+    await call("DELETE", url);
+    await eventually(
+      "it is deleted",
+      60,
+      async () => (await get(url)).stack.stack_status === "DELETE_COMPLETE",
+    );
+  });
   const created = await eventually("its creation has ended", 120, async () => {
     const found = (await get(url)).stack;
     return found.stack_status !== "CREATE_IN_PROGRESS" && found;

@@ -171,6 +171,8 @@ export function heat({
           stack_domain_admin: domainAdmin,
           // Else a stack that takes longer than its user's token is valid, an hour, fails.
           reauthentication_auth_method: "trusts",
+          // The engine then calls with trust tokens, from which remote stacks, Magnum and Blazar must create their own trusts.
+          allow_trusts_redelegation: true,
           // A stack works for its user with all of the user's roles: no further one is needed to make stacks.
           trusts_delegated_roles: [],
           // What instances are told, which are outside the cluster.

@@ -100,6 +100,9 @@ export function zaqar(args: ZaqarSurroundings) {
         // By default it asks nobody who he is.
         DEFAULT: { auth_strategy: "keystone" },
         drivers: { management_store: "sqlalchemy", message_store: "redis" },
+        // Without this stage, subscriptions are stored but never notified.
+        // A subscriber URL cannot write to memcached, which closes a connection that begins with an HTTP request.
+        storage: { message_pipeline: ["zaqar.notification.notifier"] },
       },
     }),
   } satisfies ServiceDescription<Config<"zaqar">>;

@@ -234,7 +234,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-3c5f668cefb5
+                  name: heat-conf-70155b2353f2
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -482,7 +482,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-3c5f668cefb5
+                  name: heat-conf-70155b2353f2
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -773,7 +773,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-3c5f668cefb5
+                  name: heat-conf-70155b2353f2
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -1078,7 +1078,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-3c5f668cefb5
+                      name: heat-conf-70155b2353f2
             - emptyDir: {}
               name: state
   schedule: 20 1 * * *
@@ -1285,7 +1285,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-3c5f668cefb5
+                      name: heat-conf-70155b2353f2
             - emptyDir: {}
               name: state
   schedule: 15 * * * *
@@ -2212,7 +2212,7 @@ metadata:
   name: heat-cfn-programs-e6694ae1e096
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-3c5f668cefb5
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-70155b2353f2
 apiVersion: v1
 data:
   heat.conf: |
@@ -2223,6 +2223,7 @@ data:
     stack_user_domain_name = heat
     stack_domain_admin = heat_domain_admin
     reauthentication_auth_method = trusts
+    allow_trusts_redelegation = true
     trusts_delegated_roles =
     heat_metadata_server_url = https://cloudformation.genestack.test
     heat_waitcondition_server_url = https://cloudformation.genestack.test/v1/waitcondition
@@ -2301,7 +2302,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-conf-3c5f668cefb5
+  name: heat-conf-70155b2353f2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-connected-py-3b29902a4fbc
@@ -2576,6 +2577,7 @@ data:
     stack_user_domain_name = heat
     stack_domain_admin = heat_domain_admin
     reauthentication_auth_method = trusts
+    allow_trusts_redelegation = true
     trusts_delegated_roles =
     heat_metadata_server_url = https://cloudformation.genestack.test
     heat_waitcondition_server_url = https://cloudformation.genestack.test/v1/waitcondition

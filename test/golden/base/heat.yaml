@@ -234,7 +234,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-7e5cc95fda06
+                  name: heat-conf-bb8d65c15ac2
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -482,7 +482,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-7e5cc95fda06
+                  name: heat-conf-bb8d65c15ac2
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -676,7 +676,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-7e5cc95fda06
+                  name: heat-conf-bb8d65c15ac2
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -970,7 +970,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-7e5cc95fda06
+                      name: heat-conf-bb8d65c15ac2
             - emptyDir: {}
               name: state
   schedule: 20 1 * * *
@@ -1177,7 +1177,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-7e5cc95fda06
+                      name: heat-conf-bb8d65c15ac2
             - emptyDir: {}
               name: state
   schedule: 15 * * * *
@@ -2104,7 +2104,7 @@ metadata:
   name: heat-cfn-programs-e6694ae1e096
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-7e5cc95fda06
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-bb8d65c15ac2
 apiVersion: v1
 data:
   heat.conf: |
@@ -2115,6 +2115,7 @@ data:
     stack_user_domain_name = heat
     stack_domain_admin = heat_domain_admin
     reauthentication_auth_method = trusts
+    allow_trusts_redelegation = true
     trusts_delegated_roles =
     heat_metadata_server_url = https://cloudformation.cloud.example.org
     heat_waitcondition_server_url = https://cloudformation.cloud.example.org/v1/waitcondition
@@ -2193,7 +2194,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-conf-7e5cc95fda06
+  name: heat-conf-bb8d65c15ac2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-connected-py-3b29902a4fbc
@@ -2468,6 +2469,7 @@ data:
     stack_user_domain_name = heat
     stack_domain_admin = heat_domain_admin
     reauthentication_auth_method = trusts
+    allow_trusts_redelegation = true
     trusts_delegated_roles =
     heat_metadata_server_url = https://cloudformation.cloud.example.org
     heat_waitcondition_server_url = https://cloudformation.cloud.example.org/v1/waitcondition

@@ -250,7 +250,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: zaqar-conf-a30e56d579ea
+                  name: zaqar-conf-ca041c0b7818
         - name: programs
           projected:
             sources:
@@ -1233,7 +1233,7 @@ metadata:
   name: zaqar-api-programs-ac6defcc3f0c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-conf-a30e56d579ea
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-conf-ca041c0b7818
 apiVersion: v1
 data:
   zaqar.conf: |
@@ -1269,6 +1269,9 @@ data:
     [drivers]
     management_store = sqlalchemy
     message_store = redis
+
+    [storage]
+    message_pipeline = zaqar.notification.notifier
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1278,7 +1281,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-conf-a30e56d579ea
+  name: zaqar-conf-ca041c0b7818
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-job-config
@@ -1317,6 +1320,9 @@ data:
     [drivers]
     management_store = sqlalchemy
     message_store = redis
+
+    [storage]
+    message_pipeline = zaqar.notification.notifier
 kind: ConfigMap
 metadata:
   labels:
