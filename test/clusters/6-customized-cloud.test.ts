@@ -8,7 +8,7 @@ import { up } from "../../local/up";
 import { serviceNames } from "../../settings/schema";
 import { assertAudited } from "../support/audit";
 import { assertVerified } from "../support/ceph";
-import { endpoints, eventually, kubectl, kubectlJson, namespace, openstack } from "../support/cloud";
+import { eventually, kubectl, kubectlJson, namespace, openstack } from "../support/cloud";
 import { logsByPod } from "../support/logs";
 import { monitoring, query, untilSilent } from "../support/monitoring";
 import { testFiles } from "../support/nested-tests";
@@ -83,6 +83,14 @@ test("No pod has logged a password or a token", async () => {
   assert.deepEqual(await podsThatLogged([...passwords, "gAAAAA"]), []);
 });
 
+test("An idle API pod stops long before its grace period ends", async () => {
+  const glance = ["-n", namespace, "-l", "app.kubernetes.io/name=glance,app.kubernetes.io/component=api"];
+  const [pod] = (await kubectlJson("get", "pods", ...glance)).items;
+  assert.equal(pod.spec.terminationGracePeriodSeconds, 300);
+  await kubectl("delete", "pod", "-n", namespace, pod.metadata.name, "--timeout=90s");
+  await eventually("its replacement responds", 180, () => openstack("image", "list"));
+});
+
 test("All databases are backed up and restored", async () => {
   const backup = await takeBackup();
   await openstack("network", "create", "after-backup");
@@ -149,8 +157,6 @@ print(pymemcache.Client(("cache-proxy.${namespace}.svc", 11211), timeout=5).vers
   });
   for (const resource of ["server", "volume", "image", "network", "stack", "secret"])
     await eventually(`${resource} list`, 120, () => openstack(resource, "list"));
-  const { skyline } = await endpoints();
-  assert.equal((await fetch(`${skyline}/api/openstack/dfw/keystone/v3`)).status, 200);
 });
 
 test("Nova refuses an instance above its unified limit", async () => {
@@ -162,4 +168,4 @@ test("Nova refuses an instance above its unified limit", async () => {
 });
 
 // These create an instance and images, within the limits.
-testFiles(["e2e/1-instance", "services/related"], "with the new issuer and unified limits");
+testFiles(["services/all", "services/related", "e2e/1-instance"], "with the new issuer and unified limits");

@@ -24,7 +24,12 @@ async function listen(handler?: RequestListener) {
 }
 
 /** Runs HAProxy before an API with one thread, which never finishes /hang and otherwise returns the request's headers. */
-async function startProxy(context: TestContext, queue: string, env: Record<string, string> = {}) {
+async function startProxy(
+  context: TestContext,
+  queue: string,
+  env: Record<string, string> = {},
+  command = (file: string) => [...haproxy, "-db", "-q", "-f", file],
+) {
   const api = await listen(
     ({ url, headers }, response) => url === "/hang" || response.end(JSON.stringify(headers)),
   );
@@ -38,11 +43,15 @@ async function startProxy(context: TestContext, queue: string, env: Record<strin
       .replace("bind :", "bind 127.0.0.1:")
       .replace(/timeout queue \w+/, `timeout queue ${queue}`),
   );
-  const proxy = spawn(haproxy[0], [...haproxy.slice(1), "-db", "-q", "-f", file], {
+  const [program, ...args] = command(file);
+  const proxy = spawn(program!, args, {
+    detached: true,
+    stdio: "ignore",
     env: { ...process.env, PORT: `${free.port}`, PROGRAM_PORT: `${api.port}`, REQUESTS: "1", ...env },
   });
   context.after(() => {
-    proxy.kill();
+    // Its process group, as the end of a container would.
+    process.kill(-proxy.pid!, "SIGKILL");
     api.server.close().closeAllConnections();
     rmSync(folder, { recursive: true });
   });
@@ -53,7 +62,7 @@ async function startProxy(context: TestContext, queue: string, env: Record<strin
     void send(`${url}/hang`).catch(() => undefined);
     await once(api.server, "request");
   };
-  return { url, occupy, api: api.server };
+  return { url, occupy, api: api.server, proxy };
 }
 
 test("a request that times out in the queue gets the status that its client retries", async (context) => {
@@ -93,4 +102,28 @@ test("X-Forwarded-For is kept behind a gateway, and replaced behind a NodePort",
   const direct = await received({ DIRECT: "true" });
   assert.equal(direct["x-forwarded-for"], "127.0.0.1");
   assert.doesNotMatch(JSON.stringify(direct), /192\.0\.2/);
+});
+
+/** The command of a pod with internal TLS. Any file can stand in for the certificate that it watches. */
+function withReload(file: string) {
+  // The master executes its argv[0] again, which must also use the image's libraries.
+  const wrapper = join(image, "haproxy");
+  const [loader, ...args] = haproxy;
+  writeFileSync(wrapper, `#!/bin/sh\nexec ${loader} --argv0 "$0" ${args.join(" ")} "$@"`, { mode: 0o755 });
+  const script = programText("proxy.sh")
+    .replace("haproxy -W", `${wrapper} -W`)
+    .replaceAll(/\/etc\/certificate\/tls.crt|\/programs\/proxy.cfg/g, file);
+  return ["sh", "-c", script];
+}
+
+test("with internal TLS, a soft stop finishes the open request and then ends the container", async (context) => {
+  const { url, api, proxy } = await startProxy(context, "1s", {}, withReload);
+  const answer = send(`${url}/hang`);
+  const [, response] = await once(api, "request");
+  const exited = once(proxy, "exit", { signal: AbortSignal.timeout(30_000) });
+  proxy.kill("SIGUSR1");
+  while (await send(url).catch(() => undefined)) await setTimeout(100);
+  response.end();
+  assert.equal((await answer).status, 200);
+  assert.deepEqual(await exited, [0, null]);
 });
