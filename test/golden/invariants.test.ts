@@ -303,6 +303,9 @@ for (const stack of stacks) {
 
   test(`${stack}: whatever a pod refers to is there`, () => {
     const there = new Set(goldenObjects(stack).map(({ kind, metadata }) => `${kind}/${metadata.name}`));
+    // cert-manager creates these.
+    for (const { kind, spec } of goldenObjects(stack))
+      if (kind === "Certificate") there.add(`Secret/${spec.secretName}`);
     for (const { title, spec, containers } of pods) {
       const volumes = spec.volumes.flatMap(({ secret, persistentVolumeClaim, projected }: any) => [
         ...(secret ? [`Secret/${secret.secretName}`] : []),
