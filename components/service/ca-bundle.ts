@@ -1,6 +1,6 @@
 import { dirname } from "node:path/posix";
 import type { ServiceDescription } from "./description";
-import type { GatewayCa } from "./gateway-ca";
+import { type GatewayCa, gatewayCaTexts, gatewayCaVolume } from "./gateway-ca";
 import { authorityFile } from "./internal-tls";
 import { programText, python } from "./program";
 import type { Surroundings } from "./surroundings";
@@ -10,7 +10,6 @@ import type { VolumeValues, WorkloadValues } from "./values";
 
 /** The chart sorts volumes and init containers by name. A late one keeps the indexes that JSON patches use. */
 const name = "trust-bundle";
-const gatewayFile = "gateway-ca.crt";
 
 /** Inlined without its comments, so that the pod needs no further ConfigMap. */
 const script = programText("ca-bundle.sh").replace(/^ *#.*\n/gm, "");
@@ -31,7 +30,8 @@ export function withCaBundle(pod: WorkloadValues, around: Surroundings): Workloa
   const { "internal-tls": internal, ...volumes } = pod.volumes ?? {};
   const sources: Record<string, VolumeValues> = {
     ...(internal && { "internal-tls": { ...internal, path: "/etc/internal-ca" } }),
-    ...(gatewayCa && { "gateway-ca": gatewayVolume(gatewayCa) }),
+    // Optional, so that the pods do not wait for a certificate that a site provides after the first update.
+    ...(gatewayCa && { "gateway-ca": gatewayCaVolume({ ...gatewayCa, optional: true }) }),
   };
   const files = Object.values(sources).map(({ path, files }) => `${path}/${files?.[0] ?? "ca.crt"}`);
   return {
@@ -50,18 +50,11 @@ export function withCaBundle(pod: WorkloadValues, around: Surroundings): Workloa
   };
 }
 
-/** The Secret is optional, so that the pods do not wait for a certificate that a site provides after the first update. */
-function gatewayVolume(ca: GatewayCa): VolumeValues {
-  const path = "/etc/gateway-ca";
-  if ("pem" in ca) return { path, files: [gatewayFile] };
-  return { path, secret: ca.secret, keys: ["ca.crt"], optional: true };
-}
-
 /** The chart's files that the init containers mount. */
 export function caBundleTexts(
   { workloads }: ServiceDescription,
   { gatewayCa }: Surroundings,
 ): Record<string, string> {
   const isUsed = Object.values(workloads).some(({ caBundle }) => caBundle);
-  return isUsed && gatewayCa && "pem" in gatewayCa ? { [gatewayFile]: gatewayCa.pem } : {};
+  return isUsed && gatewayCa ? gatewayCaTexts(gatewayCa) : {};
 }

@@ -22,11 +22,17 @@ const folder = "/etc/gateway-ca";
 const key = "ca.crt";
 const text = "gateway-ca.crt";
 
-export function gatewayCaFile(service: string, ca: GatewayCa): GatewayCaFile {
-  if ("pem" in ca) return { path: `/etc/${service}/${text}`, texts: { [text]: ca.pem } };
+/** A volume with only the certificate. For a PEM, the chart also needs `gatewayCaTexts`. */
+export function gatewayCaVolume(ca: GatewayCa): VolumeValues {
+  if ("pem" in ca) return { path: folder, files: [text] };
   const volume: VolumeValues = { path: folder, secret: ca.secret, keys: [key] };
-  return {
-    path: `${folder}/${key}`,
-    volumes: { "gateway-ca": ca.optional ? { ...volume, optional: true } : volume },
-  };
+  return ca.optional ? { ...volume, optional: true } : volume;
+}
+
+export const gatewayCaTexts = (ca: GatewayCa): Record<string, string> =>
+  "pem" in ca ? { [text]: ca.pem } : {};
+
+export function gatewayCaFile(service: string, ca: GatewayCa): GatewayCaFile {
+  if ("pem" in ca) return { path: `/etc/${service}/${text}`, texts: gatewayCaTexts(ca) };
+  return { path: `${folder}/${key}`, volumes: { "gateway-ca": gatewayCaVolume(ca) } };
 }
