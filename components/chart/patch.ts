@@ -6,6 +6,7 @@ import { mergeRules } from "./merge-keys";
 import { describe, type KubeObject } from "./object";
 import { jsonMerge, strategicMerge } from "./strategic-merge";
 import { select, type Target } from "./target";
+import { withUniqueVariables } from "./unique-variables";
 
 /** A change to rendered objects, as in kustomize's `patches`. */
 export interface Patch {
@@ -42,7 +43,7 @@ function patched(object: KubeObject, { patch }: Patch, number: number, warn?: Wa
   if (warn && Array.isArray(patch))
     for (const warning of fragileIndexes(object as Json, patch))
       warn(`patch ${number} on ${describe(object)}: ${warning}`);
-  return [result as unknown as KubeObject];
+  return [withUniqueVariables(result as unknown as KubeObject)];
 }
 
 function applyTo(object: KubeObject, patch: Patch["patch"]): Json {

@@ -111,3 +111,26 @@ test("the given objects stay as they are", () => {
   applyPatches(given, [{ target: {}, patch: label }]);
   assert.deepEqual(given, objects());
 });
+
+/** The variables of a container with PASSWORD and a URL that uses it, after a JSON patch has appended these. */
+function variablesAfter(...appended: [name: string, value: string][]): string[] {
+  const env = [
+    { name: "PASSWORD", valueFrom: { secretKeyRef: { name: "account", key: "password" } } },
+    { name: "URL", value: "db://$(PASSWORD)" },
+  ];
+  const path = "/spec/template/spec/containers/0/env/-";
+  const patch = appended.map(([name, value]) => ({ op: "add" as const, path, value: { name, value } }));
+  const [{ spec }] = applyPatches([workload("Deployment", "api", { env })], [{ target: {}, patch }]);
+  return spec.template.spec.containers[0].env.map(
+    ({ name, value, valueFrom }) => `${name}=${valueFrom ? "secret" : value}`,
+  );
+}
+
+test("An appended variable replaces one of the same name, and every reference still follows its definition", () => {
+  assert.deepEqual(variablesAfter(["PASSWORD", "mine"]), ["PASSWORD=mine", "URL=db://$(PASSWORD)"]);
+  assert.deepEqual(variablesAfter(["TOKEN", "t"], ["URL", "db://$(TOKEN)"]), [
+    "PASSWORD=secret",
+    "TOKEN=t",
+    "URL=db://$(TOKEN)",
+  ]);
+});
