@@ -61,19 +61,21 @@ export function podValues(
   };
 }
 
-/** The volumes of all pods, each with the component that mounts it. */
+/** The volumes of all pods and their init containers, each with the component that mounts it. */
 export function volumesOf({
   workloads,
   jobs,
   cronJobs,
 }: Pick<ServiceValues, "workloads" | "jobs" | "cronJobs">): [string, VolumeValues][] {
   const sidecars = Object.values(workloads).flatMap((workload) => Object.entries(workload.sidecars ?? {}));
-  const pods: [string, Pick<PodValues, "volumes">][] = [
+  const pods: [string, Pick<PodValues, "volumes" | "init">][] = [
     ...[workloads, jobs, cronJobs].flatMap((some) => Object.entries(some ?? {})),
     ...sidecars,
   ];
-  return pods.flatMap(([component, { volumes = {} }]) =>
-    Object.values(volumes).map((volume): [string, VolumeValues] => [component, volume]),
+  return pods.flatMap(([component, pod]) =>
+    [pod, ...Object.values(pod.init ?? {})]
+      .flatMap(({ volumes = {} }) => Object.values(volumes))
+      .map((volume): [string, VolumeValues] => [component, volume]),
   );
 }
 

@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
+import { withProgramFolders } from "../../../components/service/program-folders";
 import { serviceValues } from "../../../components/service/service-values";
 import { around, description } from "./around";
 
@@ -16,7 +17,9 @@ const internalTls = {
 function valuesWith(cas) {
   const command = () => ["run"];
   const workloads = { api: { command, caBundle: true }, other: { command } };
-  return serviceValues(description({ workloads }), around({ proxyImage: "haproxy:3.0", ...cas }));
+  return withProgramFolders(
+    serviceValues(description({ workloads }), around({ proxyImage: "haproxy:3.0", ...cas })),
+  );
 }
 
 /** Runs the init container below a temporary root, and returns the file that REQUESTS_CA_BUNDLE names. */
