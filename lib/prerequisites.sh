@@ -1,7 +1,7 @@
 #!/bin/sh
 # Debian packages for what is asked for: `tools`, a `node` of the local cluster, what builds Python `packages` that come
 # as source, what builds `images` or copies them to a `registry`, all `tests`, and the `browser`, the `bare-metal`
-# machine, the `ceph-tests` and the `registry-server` of other tests. Installs only what is missing.
+# machine, the `ldap-server`, the `ceph-tests` and the `registry-server` of other tests. Installs only what is missing.
 set -eu
 
 packages="ca-certificates gpg python3-venv tar"
@@ -12,6 +12,7 @@ iputils-ping mmdebstrap nftables openssh-client openssl procps runc skopeo socat
   tests) packages="$packages curl openssl zstd" ;;
   browser) packages="$packages chromium-headless-shell fonts-liberation libnss3-tools" ;;
   bare-metal) packages="$packages qemu-system-x86" ;;
+  ldap-server) packages="$packages slapd" ;;
   ceph-tests) packages="$packages mmdebstrap qemu-utils" ;;
   images) packages="$packages mmdebstrap" ;;
   registry) packages="$packages skopeo" ;;

@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync } from "node:fs";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import puppeteer, { type Browser, type Page } from "puppeteer-core";
 import { state } from "../../lib/paths";
@@ -12,8 +12,8 @@ const screenshots = join(state, "screenshots");
 /** Milliseconds that a page may take; a small machine that has just started everything is slow. */
 const patience = 120_000;
 
-/** A real browser without a window, which trusts the authorities that a user has given it: that of the cloud. */
-export async function openBrowser(): Promise<Browser> {
+/** A real browser without a window, which trusts the authorities that a user has given it: that of the cloud, and `otherCa`. */
+export async function openBrowser(otherCa?: string): Promise<Browser> {
   await run("sh", [join(project, "lib/prerequisites.sh"), "browser"], { timeout: 600 });
   const home = join(state, "browser");
   const database = join(home, ".pki", "nssdb");
@@ -22,6 +22,10 @@ export async function openBrowser(): Promise<Browser> {
   const certutil = (...args: string[]) => run("certutil", ["-d", `sql:${database}`, ...args]);
   await certutil("-N", "--empty-password");
   await certutil("-A", "-n", "genestack", "-t", "C,,", "-i", authorityFile);
+  if (otherCa) {
+    writeFileSync(join(home, "other.crt"), otherCa);
+    await certutil("-A", "-n", "other", "-t", "CP,,", "-i", join(home, "other.crt"));
+  }
   return puppeteer.launch({
     executablePath: "/usr/bin/chromium-headless-shell",
     headless: "shell",

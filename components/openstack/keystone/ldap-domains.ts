@@ -70,13 +70,23 @@ export const domainOptions = (
     ? { domain_specific_drivers_enabled: true, domain_config_dir: complete }
     : {};
 
+/** Keystone has no timeouts by default: a request waits for a lost LDAP server until uWSGI kills it, and never tries the next. */
+const failover = {
+  connection_timeout: 10,
+  pool_connection_timeout: 10,
+  // ldappool and python-ldap both retry, so the default of 3 means 12 attempts for each server. This means 2.
+  pool_retry_max: 1,
+  // ldappool keeps a connection that has timed out.
+  pool_connection_lifetime: 60,
+};
+
 /** The file of each domain, but for what is secret. */
 export const domainFiles = (domains: LdapDomains): Record<string, Groups> =>
   Object.fromEntries(
     Object.entries(domains).map(([domain, { ldap, identity }]) => [
       `keystone.${domain}.conf`,
       // The catalogue's types have no index signature.
-      { identity: { driver: "ldap", ...identity }, ldap } as unknown as Groups,
+      { identity: { driver: "ldap", ...identity }, ldap: { ...failover, ...ldap } } as unknown as Groups,
     ]),
   );
 

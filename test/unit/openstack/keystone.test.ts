@@ -129,7 +129,10 @@ test("domains of people in LDAP have a file each, complete in memory only, and t
     ldap: { url: "ldaps://a.corp.example.org, ldap://b.corp.example.org:3268" },
     secret: "corp",
   };
-  const partners = { ldap: { url: "ldap://partners.example.org" }, identity: { list_limit: 100 } };
+  const partners = {
+    ldap: { url: "ldap://partners.example.org", pool_connection_timeout: 90 },
+    identity: { list_limit: 100 },
+  };
   const given = {
     ...{ namespace: "openstack", region: "RegionOne", publicUrl: "https://identity.cloud.example.org" },
     domains: { corp, partners },
@@ -137,7 +140,8 @@ test("domains of people in LDAP have a file each, complete in memory only, and t
   const { files, workloads, jobs, egress } = serviceValues(keystone(given), around({ keystone: undefined }));
   assert.equal(
     files["keystone.partners.conf"],
-    "[identity]\ndriver = ldap\nlist_limit = 100\n\n[ldap]\nurl = ldap://partners.example.org\n",
+    "[identity]\ndriver = ldap\nlist_limit = 100\n\n[ldap]\nconnection_timeout = 10\npool_connection_timeout = 90\n" +
+      "pool_retry_max = 1\npool_connection_lifetime = 60\nurl = ldap://partners.example.org\n",
   );
   assert.match(files["keystone.conf"]!, /^domain_specific_drivers_enabled = true$/m);
   const [, folder] = /^domain_config_dir = (.*)$/m.exec(files["keystone.conf"]!)!;
