@@ -12,7 +12,7 @@ import { type Api, apiAs } from "../support/api";
 import { localCeph, writeOverlay } from "../support/ceph";
 import { eventually, kubectl, kubectlJson, namespace, pulumi } from "../support/cloud";
 import { backUpAndRestore, createVolume, untilStatus } from "../support/instances";
-import { blocksOf } from "../support/manual";
+import { blockWith } from "../support/manual";
 import { type OwnStore, startOwnStore } from "../support/object-store";
 import { skipCheckpoints } from "../support/operator";
 
@@ -60,8 +60,7 @@ function createSecret(name: string, stringData: object) {
   return run("kubectl", ["create", "--filename=-"], { input: JSON.stringify(secret) });
 }
 
-const storageManual = (text: string) =>
-  blocksOf("docs/storage.md").find(({ code }) => code.includes(text))!.code;
+const storageManual = (text: string) => blockWith("docs/storage.md", text);
 
 before(async () => {
   api = await apiAs();

@@ -4,7 +4,7 @@ import { after, test } from "node:test";
 import { parse } from "yaml";
 import { attempt } from "../../lib/run";
 import { kubectl, namespace, pulumi } from "../support/cloud";
-import { blocksOf } from "../support/manual";
+import { blockWith } from "../support/manual";
 import { configure, inProject, skipCheckpoints } from "../support/operator";
 
 const secret = "missing-secret-test";
@@ -50,7 +50,7 @@ test("genestack check names each key that is missing or unusable", async () => {
 });
 
 test("The manual's patch for a secret option stops a preview until its Secret exists", async (context) => {
-  const { code: example } = blocksOf("docs/settings.md").find(({ code }) => code.includes("secretKeyRef"))!;
+  const example = blockWith("docs/settings.md", "secretKeyRef");
   const preview = () => pulumi(["preview"], parse(example));
   const refused = await preview();
   assert.notEqual(refused.code, 0);

@@ -6,7 +6,7 @@ import { objectStore } from "../../local/node/object-store";
 import { type Api, apiAs } from "../support/api";
 import { eventually, kubectl, namespace, pulumi, up } from "../support/cloud";
 import { createVolume, untilStatus } from "../support/instances";
-import { blocksOf } from "../support/manual";
+import { blockWith } from "../support/manual";
 import { type OwnStore, startOwnStore } from "../support/object-store";
 import { restart, skipCheckpoints } from "../support/operator";
 
@@ -53,7 +53,7 @@ test("After a rotation of the S3 keys, the manual's command makes the images rea
   await restart(["glance"]);
   // Glance sends its status before it reads the store.
   assert.equal(await download().catch(() => null), null);
-  const { code } = blocksOf("docs/credentials.md").find(({ code }) => code.includes("image_locations"))!;
+  const code = blockWith("docs/credentials.md", "image_locations");
   await run("sh", ["-ec", code.replace("SECRET", objectStore.secret).replace("STORE", "s3")]);
   assert.deepEqual(await download(), data);
 });

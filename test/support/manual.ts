@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -19,6 +20,13 @@ export function blocksOf(page: string) {
     language: language!,
     code: code!,
   }));
+}
+
+/** The code of a page's only block that contains this text. */
+export function blockWith(page: string, text: string): string {
+  const found = blocksOf(page).filter(({ code }) => code.includes(text));
+  assert.equal(found.length, 1, `blocks of ${page} with "${text}"`);
+  return found[0]!.code;
 }
 
 /** Every YAML block of the manual, as the `config` of a stack file. */

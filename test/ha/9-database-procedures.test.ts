@@ -1,0 +1,141 @@
+// @timeout 7200
+import assert from "node:assert/strict";
+import { before, test } from "node:test";
+import { run } from "../../lib/run";
+import { sleep } from "../../local/node/process";
+import { rootSql } from "../../local/sql";
+import { type Api, apiAs } from "../support/api";
+import {
+  endpoints,
+  eventually,
+  kubectl,
+  kubectlJson,
+  mariadb,
+  namespace,
+  pulumi,
+  secret,
+} from "../support/cloud";
+import { startApiClients } from "../support/ha/api-clients";
+import { allPodsAreReady, databasePods, node, nodeOf, nodes } from "../support/ha/cluster";
+import { failures } from "../support/ha/loop";
+import { blockWith } from "../support/manual";
+import { copyStackFiles, stackFolder } from "../support/stack-copy";
+
+/* The commands of docs/database.md, as they are printed there. */
+
+copyStackFiles();
+
+const step = (text: string) => blockWith("docs/database.md", text);
+
+/** Runs steps in one shell, after the page's functions. */
+const follow = (...steps: string[]) =>
+  run("bash", ["-ec", [step("as_root()"), ...steps].join("\n")], {
+    cwd: stackFolder,
+    env: { PULUMI_SKIP_CONFIRMATIONS: "true", PULUMI_SKIP_CHECKPOINTS: "true" },
+    timeout: 1800,
+  });
+
+let api: Api;
+const projects: string[] = [];
+
+before(async () => {
+  api = await apiAs();
+});
+
+async function write(): Promise<true> {
+  const name = `procedure-${Date.now()}`;
+  await api("identity", "POST /projects", { project: { name } });
+  projects.push(name);
+  return true;
+}
+
+/** The cloud takes writes, every MariaDB node has them all, and the stack matches the cluster. */
+async function assertHealthy(replicas: number): Promise<void> {
+  await eventually("all pods are ready", 900, allPodsAreReady);
+  await eventually("Keystone takes writes", 120, write);
+  const pods = await databasePods();
+  assert.equal(pods.length, replicas);
+  for (const { metadata } of pods) {
+    const query = `${replicas > 1 ? "SET wsrep_sync_wait = 1;" : ""} SELECT name FROM keystone.project`;
+    const names = (await rootSql(query, {}, metadata.name)).split("\n");
+    assert.deepEqual(
+      projects.filter((name) => !names.includes(name)),
+      [],
+    );
+  }
+  const { code, stdout } = await pulumi(["preview", "--expect-no-changes"], {}, "base");
+  assert.equal(code, 0, stdout);
+}
+
+test("The root password changes without a failed API call, and the operator uses the new one", async (context) => {
+  const { password: old } = await secret("database-root");
+  const clients = await startApiClients(await endpoints("base"));
+  context.after(() => Promise.all(clients.map(({ stop }) => stop())));
+
+  await follow(step("ALTER USER"));
+
+  assert.deepEqual(
+    clients.flatMap((client) => failures(client)),
+    [],
+  );
+  assert.match((await mariadb("root", old, "SELECT 1")).stderr, /Access denied/);
+  const readers = "SELECT COUNT(*) FROM mysql.db WHERE user = 'placement'";
+  await rootSql("REVOKE ALL PRIVILEGES, GRANT OPTION FROM placement");
+  await kubectl(
+    "annotate",
+    "-n",
+    namespace,
+    "--all",
+    "--overwrite",
+    "grants.k8s.mariadb.com",
+    `again=${Date.now()}`,
+  );
+  await eventually(
+    "the operator has restored the grant",
+    120,
+    async () => Number(await rootSql(readers)) > 0,
+  );
+  await assertHealthy(3);
+});
+
+test("After mariadb-upgrade, no node has anything left to upgrade", async () => {
+  await follow(step("mariadb-upgrade"));
+  assert.equal((await follow(step("mariadb-upgrade"))).match(/already upgraded/g)?.length, 3);
+});
+
+test("Two nodes start a cluster without the third, which joins it later", async (context) => {
+  await write();
+  const missing = await nodeOf("database-0");
+  for (const name of nodes) await node("stop", name);
+  await sleep(5);
+  for (const name of nodes.filter((name) => name !== missing)) await node("start", name);
+  try {
+    // By the time that somebody reads the manual, the operator is waiting for the missing node.
+    await eventually("the operator has begun its recovery", 600, async () => {
+      const { status } = await kubectlJson("get", "mariadb", "database", "-n", namespace);
+      return status.conditions.some(({ type, status }) => type === "GaleraReady" && status === "False");
+    });
+    await sleep(30);
+    const [newest] = await eventually("both nodes have logged their position", 300, async () => {
+      const positions = [...(await follow(step("initial position"))).matchAll(/^pod\/(\S+) .*:(\d+)$/gm)];
+      return positions.length === 2 && positions.sort((a, b) => Number(b[2]) - Number(a[2]));
+    });
+    const start = Date.now();
+    await follow(step('"POD"').replace("POD", newest[1]));
+    await eventually("Keystone takes writes", 900, write);
+    context.diagnostic(`writes resumed after ${Math.round((Date.now() - start) / 1000)} s`);
+  } finally {
+    await node("start", missing);
+  }
+  await eventually("all pods are ready", 900, allPodsAreReady);
+  await follow(step(": null"));
+  await assertHealthy(3);
+});
+
+for (const replicas of [1, 3])
+  test(`The data moves to ${replicas === 1 ? "a single node" : "a Galera cluster"}`, async () => {
+    await write();
+    assert.match(await follow(step("mariadb-dump")), /Dump completed/);
+    await follow(step("Retain"), step("REPLICAS").replace("REPLICAS", `${replicas}`), step("<cloud.sql"));
+    await assertHealthy(replicas);
+  });
