@@ -58,7 +58,10 @@ async function rotateOvnKey(): Promise<void> {
   const key = await currentKey();
   for (const replica of all) {
     assert.equal((await connect(replica, key, ["list-dbs"])).code, 0, replica.pod);
-    assert.match((await connect(replica, old, ["list-dbs"])).stderr, /unknown ca/, replica.pod);
+    // With TLS 1.3, the client reads the alert or fails to write, whichever comes first.
+    const { code, stderr } = await connect(replica, old, ["list-dbs"]);
+    assert.notEqual(code, 0, replica.pod);
+    assert.match(stderr, /stream_ssl\|WARN/, replica.pod);
   }
 }
 
