@@ -31,10 +31,11 @@ core.register_task(function()
     local has_client = bytes > last_bytes or (sessions > 0 and last_sessions > 0)
     last_sessions, last_bytes = sessions, bytes
     seconds_left = has_client and seconds_after_client or seconds_left - 1
+    -- Only a check brings a server back. With none available, clients are closed at once, and look like probes.
+    local is_enabled = seconds_left > 0 or database:get_srv_act() == 0
     for _, server in pairs(core.backends.servers.servers) do
-      set_checks(server, seconds_left > 0)
+      set_checks(server, is_enabled)
     end
-    -- A failed connection marks the primary down, and only a check brings it back.
-    set_checks(database.servers.primary, seconds_left > 0 or database:get_srv_act() == 0)
+    set_checks(database.servers.primary, is_enabled)
   end
 end)

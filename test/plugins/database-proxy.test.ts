@@ -96,11 +96,13 @@ test("a proxy logs a node that fails its check", async (context) => {
 
 test("a proxy checks only while it has clients, or has lost the primary", async (context) => {
   const { servers, seen, port } = await startProxy(context);
-  const checks = await eventually("the checks pause", 30, async () => {
-    const before = seen.checks;
-    await sleep(3000);
-    return seen.checks === before ? before : 0;
-  });
+  const untilPaused = () =>
+    eventually("the checks pause", 30, async () => {
+      const before = seen.checks;
+      await sleep(3000);
+      return seen.checks === before ? before : 0;
+    });
+  await untilPaused();
   const open = () => connect(port, "127.0.2.1").resume();
 
   // A probe of the kubelet meets a failover, which marks the primary down. Two checks bring it back.
@@ -110,10 +112,21 @@ test("a proxy checks only while it has clients, or has lost the primary", async 
   probe.destroy();
   primary.listen(port, "127.0.1.2");
   await sleep(8000);
-  assert.equal(seen.checks, checks);
+  const checks = await untilPaused();
 
   const client = open();
   await once(primary, "connection", { signal: AbortSignal.timeout(30_000) });
   await eventually("the checks resume", 30, async () => seen.checks > checks);
   client.destroy();
+});
+
+test("Without a primary and without clients, a proxy still notices a node that returns", async (context) => {
+  const { servers, unhealthy, seen } = await startProxy(context);
+  servers[1]!.server.close();
+  for (const name of ["a", "b", "c"]) unhealthy.add(name);
+  await eventually("all nodes are down", 30, async () => /servers\/b is DOWN/.test(seen.log));
+  // Longer than a new proxy checks without a client.
+  await sleep(8000);
+  unhealthy.delete("b");
+  await eventually("it is up", 15, async () => /servers\/b is UP/.test(seen.log));
 });

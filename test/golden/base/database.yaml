@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/configuration: 1999bb71adf05edc7fa2b94aa11b30fafc9e66d0ab00b6c89e34ae61196868ec
+        checksum/configuration: 48cc6d80431040aff03133223e913431a6f30c14c5bdfdd848465e75e2c41b17
       labels:
         app.kubernetes.io/component: proxy
         app.kubernetes.io/instance: database-proxy
@@ -192,11 +192,12 @@ data:
         local has_client = bytes > last_bytes or (sessions > 0 and last_sessions > 0)
         last_sessions, last_bytes = sessions, bytes
         seconds_left = has_client and seconds_after_client or seconds_left - 1
+        -- Only a check brings a server back. With none available, clients are closed at once, and look like probes.
+        local is_enabled = seconds_left > 0 or database:get_srv_act() == 0
         for _, server in pairs(core.backends.servers.servers) do
-          set_checks(server, seconds_left > 0)
+          set_checks(server, is_enabled)
         end
-        -- A failed connection marks the primary down, and only a check brings it back.
-        set_checks(database.servers.primary, seconds_left > 0 or database:get_srv_act() == 0)
+        set_checks(database.servers.primary, is_enabled)
       end
     end)
 kind: ConfigMap
