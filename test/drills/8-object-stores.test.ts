@@ -10,7 +10,7 @@ import { up } from "../../local/up";
 import { defaultServices } from "../../settings/schema";
 import { type Api, apiAs } from "../support/api";
 import { localCeph, writeOverlay } from "../support/ceph";
-import { eventually, kubectl, kubectlJson, namespace, pulumi } from "../support/cloud";
+import { createSecret, eventually, kubectl, kubectlJson, namespace, pulumi } from "../support/cloud";
 import { backUpAndRestore, createVolume, untilStatus } from "../support/instances";
 import { blockWith } from "../support/manual";
 import { type OwnStore, startOwnStore } from "../support/object-store";
@@ -54,11 +54,6 @@ let store: OwnStore;
 
 const deploy = (config: object) =>
   up({ stack: "aio", cluster: "local", overlay: writeOverlay("aio", config) });
-
-function createSecret(name: string, stringData: object) {
-  const secret = { apiVersion: "v1", kind: "Secret", metadata: { name, namespace }, stringData };
-  return run("kubectl", ["create", "--filename=-"], { input: JSON.stringify(secret) });
-}
 
 const storageManual = (text: string) => blockWith("docs/storage.md", text);
 

@@ -5,7 +5,7 @@ import { run } from "../../lib/run";
 import { authorityFile } from "../../local/authorities";
 import { type Api, apiAs } from "../support/api";
 import { inNewPage, openBrowser } from "../support/browser";
-import { endpoints, eventually, kubectl, namespace, up } from "../support/cloud";
+import { createSecret, endpoints, eventually, kubectl, namespace, up } from "../support/cloud";
 import { bindUser, type LdapServer, ldapUser, startLdapServer, suffix } from "../support/ldap-server";
 import { client, type OpenidProvider, openidUser, startOpenidProvider } from "../support/openid-provider";
 import { skipCheckpoints } from "../support/operator";
@@ -24,11 +24,6 @@ let projectId: string;
 let urls: Record<string, string>;
 let directory: LdapServer;
 let provider: OpenidProvider;
-
-function createSecret(name: string, stringData: Record<string, string>) {
-  const secret = { apiVersion: "v1", kind: "Secret", metadata: { name, namespace }, stringData };
-  return run("kubectl", ["create", "--filename=-"], { input: JSON.stringify(secret) });
-}
 
 const idOf = async (kind: string, query: string): Promise<string> =>
   (await admin("identity", `GET /${kind}?${query}`))[kind][0].id;

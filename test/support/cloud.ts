@@ -50,6 +50,11 @@ export const endpoints = async (stack = "aio"): Promise<Record<string, string>> 
 export const createImage = (name: string, file: string) =>
   openstack("image", "create", "--disk-format", "raw", "--container-format", "bare", "--file", file, name);
 
+export function createSecret(name: string, stringData: object): Promise<string> {
+  const object = { apiVersion: "v1", kind: "Secret", metadata: { name, namespace }, stringData };
+  return run("kubectl", ["create", "--filename=-"], { input: JSON.stringify(object) });
+}
+
 /** The values of a Secret of the cloud. */
 export async function secret(name: string): Promise<Record<string, string>> {
   const { data } = await kubectlJson<{ data: Record<string, string> }>(

@@ -49,11 +49,10 @@ export async function previewFromNothing(
 /** The steps of a preview from nothing; its failure is the test's. */
 export async function previewSteps(stack: string, overlay: Overlay = {}): Promise<Step[]> {
   const result = await previewFromNothing(stack, ["--json"], overlay);
+  if (result.code === 0) return (JSON.parse(result.stdout) as { steps: Step[] }).steps;
   // The errors follow the configuration and all steps.
   const errors = result.stdout.replace(/^[^]*\n {4}"diagnostics":/, "");
-  if (result.code !== 0)
-    throw new Error(`pulumi preview --stack ${stack} failed:\n${errors}\n${result.stderr}`);
-  return (JSON.parse(result.stdout) as { steps: Step[] }).steps;
+  throw new Error(`pulumi preview --stack ${stack} failed:\n${errors}\n${result.stderr}`);
 }
 
 /** The Kubernetes objects that a preview registers, secrets as `[secret]`. */
