@@ -123,10 +123,20 @@ function configuration(args: QueueArgs): string {
     // The operator's 2 GB would stop a broker with a small volume for ever.
     `disk_free_limit.absolute = ${reserve}MiB`,
     "collect_statistics_interval = 10000",
+    ...(args.replicas > 1 ? membershipReconciliation : []),
     ...(args.config ? [args.config.trim()] : []),
   ];
   return `${lines.join("\n")}\n`;
 }
+
+/** A quorum queue gets no replicas on added or replaced nodes by default. */
+const membershipReconciliation = [
+  "quorum_queue.continuous_membership_reconciliation.enabled = true",
+  // The size of a new queue, also in a larger cluster.
+  "quorum_queue.continuous_membership_reconciliation.target_group_size = 3",
+  // Milliseconds. A pass that runs before the new node is ready would otherwise be repeated only after an hour.
+  "quorum_queue.continuous_membership_reconciliation.interval = 60000",
+];
 
 /** Each broker on a node of its own, and as far as possible in a zone of its own. */
 function apart(name: string) {

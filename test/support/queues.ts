@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { kubectl, namespace } from "./cloud";
 
 export interface Queue {
@@ -7,19 +8,22 @@ export interface Queue {
   exclusive: boolean;
   /** Broker that leads it; empty where none does. */
   leader: string;
+  /** Replicas that are running. */
+  online: number;
 }
 
 /** The queues of all vhosts, as a broker tells. */
 export async function queuesAt(broker: string): Promise<Queue[]> {
   const list =
-    "for v in $(rabbitmqctl -q list_vhosts --no-table-headers); do rabbitmqctl -q list_queues -p $v --no-table-headers name type exclusive leader; done";
+    "for v in $(rabbitmqctl -q list_vhosts --no-table-headers); do rabbitmqctl -q list_queues -p $v --no-table-headers name type exclusive leader online; done";
   const exec = ["exec", "-n", namespace, broker, "-c", "rabbitmq", "--", "sh", "-c", list];
   return (await kubectl(...exec))
     .split("\n")
     .filter(Boolean)
     .map((line) => {
-      const [name, type, exclusive, leader = ""] = line.split("\t");
-      return { name: name!, type: type!, exclusive: exclusive === "true", leader };
+      const [name, type, exclusive, leader = "", members = ""] = line.split("\t");
+      const online = members.match(/rabbit@/g)?.length ?? 0;
+      return { name: name!, type: type!, exclusive: exclusive === "true", leader, online };
     });
 }
 
@@ -28,3 +32,14 @@ export const unreplicated = (queues: Queue[]): Queue[] =>
   queues.filter(
     ({ type, exclusive }) => !["quorum", "stream"].includes(type) && !(type === "classic" && exclusive),
   );
+
+/** For `eventually`: fails with the names of the quorum queues that do not have this many running replicas. */
+export async function queuesHaveReplicas(count: number, broker: string): Promise<true> {
+  const queues = (await queuesAt(broker)).filter(({ type }) => type === "quorum");
+  assert.notEqual(queues.length, 0);
+  assert.deepEqual(
+    queues.filter(({ online }) => online !== count).map(({ name, online }) => `${name}: ${online}`),
+    [],
+  );
+  return true;
+}

@@ -138,6 +138,9 @@ spec:
       queue_leader_locator = balanced
       disk_free_limit.absolute = 2048MiB
       collect_statistics_interval = 10000
+      quorum_queue.continuous_membership_reconciliation.enabled = true
+      quorum_queue.continuous_membership_reconciliation.target_group_size = 3
+      quorum_queue.continuous_membership_reconciliation.interval = 60000
   replicas: 3
   resources:
     limits:

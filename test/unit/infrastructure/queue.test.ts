@@ -80,6 +80,12 @@ test("queues are quorum queues, and the disk reserve fits the volume", async () 
   assert.match(large, /\nheartbeat = 30\n$/);
 });
 
+test("Only a cluster reconciles its queues' replicas, so a single node does not restart for it", async () => {
+  const config = async (replicas) => (await cluster({ replicas })).spec.rabbitmq.additionalConfig;
+  assert.doesNotMatch(await config(1), /reconciliation/);
+  for (const replicas of [3, 5]) assert.match(await config(replicas), /target_group_size = 3$/m);
+});
+
 test("an account has a vhost of its own with quorum queues, which outlives its declaration", async () => {
   const { named } = await record((opts) => void new Queue("rabbitmq", args, opts).account("nova"));
   assert.deepEqual(named("rabbitmq-nova-vhost").inputs.spec, {
