@@ -8,7 +8,7 @@ import type { Finding } from "./finding";
 import { instanceDiskFindings } from "./instance-disks";
 import { namesIssuer } from "./issuers";
 import { type NetworkPlugin, networkPluginOf } from "./network-plugin";
-import { readReadyOvnReplicas } from "./ovn";
+import { type OvnReplica, readOvnReplicas } from "./ovn";
 import { customItems, items, json } from "./read";
 import { readSecrets, type Secrets } from "./secrets";
 import { readSiteGateway, type SiteGateway, usesSiteGateway } from "./site-gateway";
@@ -56,8 +56,7 @@ export interface Cluster {
   workloads?: KubeObject[];
   /** All Jobs of the cloud. */
   jobs?: KubeObject[];
-  /** Names of the ready pods of OVN's databases. */
-  readyOvnReplicas?: string[];
+  ovnReplicas?: OvnReplica[];
   /** Problems with `genestack:ceph`. They are found while reading, so that no keyring is kept. */
   ceph?: Finding[];
   /** Whether we may make definitions and roles, as only an administrator of the cluster may. */
@@ -95,7 +94,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     pending,
     secrets,
     jobs,
-    readyOvnReplicas,
+    ovnReplicas,
     prometheusOperator,
     may,
   ] = await Promise.all([
@@ -134,7 +133,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     apis.includes("cert-manager.io") ? readPending(kubectl) : {},
     readSecrets(settings, kubectl),
     items(kubectl, "jobs", "--namespace=openstack", "--selector=app.kubernetes.io/part-of=genestack"),
-    readReadyOvnReplicas(kubectl),
+    readOvnReplicas(kubectl),
     monitoring.enabled && apis.includes("monitoring.coreos.com")
       ? readPrometheusOperator(kubectl)
       : undefined,
@@ -166,7 +165,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
       ...(await keyringFindings(settings, kubectl)),
       ...(await instanceDiskFindings(settings, daemonSets, kubectl)),
     ],
-    readyOvnReplicas,
+    ovnReplicas,
     prometheusOperator,
     mayManage: may.trim() === "yes",
   };

@@ -11,7 +11,7 @@ import { checkIssuers } from "./issuers";
 import { checkMonitoring } from "./monitoring";
 import { checkNetworkPlugin } from "./network-plugin";
 import { checkNodes } from "./nodes";
-import { checkOvnScaleDown } from "./ovn";
+import { checkOvnScaleDown, checkOvnSpread } from "./ovn";
 import { checkSecrets } from "./secrets";
 import { checkSiteGateway } from "./site-gateway";
 import { checkStorage } from "./storage";
@@ -39,7 +39,8 @@ export async function findingsOn(
     ...(cluster.ceph ?? []),
     ...checkTables(cluster.migrations, settings),
     ...checkUpgradePaths(cluster.migrations, settings),
-    ...checkOvnScaleDown(cluster.readyOvnReplicas ?? [], chosen),
+    ...checkOvnScaleDown(cluster.ovnReplicas ?? [], chosen),
+    ...checkOvnSpread(cluster.ovnReplicas ?? []),
     ...checkNodes(cluster, chosen),
     ...checkDomain(cluster, settings),
     ...checkNetworkPlugin(cluster, chosen),

@@ -140,14 +140,27 @@ test("In `aio` one node runs servers, for one node has their volumes", async () 
 });
 
 test("OVN is not scaled down to a first replica that is behind the others", async () => {
-  const check = (readyOvnReplicas, servers = 1) =>
-    findings({ readyOvnReplicas }, { neutron: { ovn: { servers } } });
+  const check = (ready, servers = 1) =>
+    findings(
+      { ovnReplicas: ready.map((name) => ({ name, node: name, isReady: true })) },
+      { neutron: { ovn: { servers } } },
+    );
   const [found, ...others] = await check(["ovn-nb-1", "ovn-nb-2", "ovn-sb-0", "ovn-sb-1"]);
   assert.match(found.what, /only the data of ovn-nb-0, which is not ready/);
   assert.deepEqual([found.blocks, others], ["every update", []]);
   assert.deepEqual(await check(["ovn-nb-1", "ovn-nb-2"], 3), []);
   assert.deepEqual(await check(["ovn-nb-0", "ovn-nb-1"]), []);
   assert.deepEqual(await check([]), [], "a cluster without a quorum recovers this way");
+});
+
+test("A node that has the majority of an OVN database's replicas is a warning in every update", async () => {
+  const check = (...nodes) =>
+    findings({ ovnReplicas: nodes.map((node, index) => ({ name: `ovn-sb-${index}`, node, isReady: true })) });
+  const [found, ...others] = await check("a", "b", "a");
+  assert.match(found.what, /^ovn-sb-0 and ovn-sb-2 .* ovn-sb loses its quorum if a fails/);
+  assert.deepEqual([found.blocks, found.warnsAlways, others], ["nothing", true, []]);
+  for (const nodes of [["a"], ["a", "b", "c"], ["a", "", ""], ["a", "a", "b", "b", "c"]])
+    assert.deepEqual(await check(...nodes), [], nodes.join());
 });
 
 test("Images in files may have a class of their own", async () => {
