@@ -2,21 +2,11 @@
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
 import { run } from "../../lib/run";
-import { sleep } from "../../local/node/process";
 import { rootSql } from "../../local/sql";
 import { type Api, apiAs } from "../support/api";
-import {
-  endpoints,
-  eventually,
-  kubectl,
-  kubectlJson,
-  mariadb,
-  namespace,
-  pulumi,
-  secret,
-} from "../support/cloud";
+import { endpoints, eventually, kubectl, mariadb, namespace, pulumi, secret } from "../support/cloud";
 import { startApiClients } from "../support/ha/api-clients";
-import { allPodsAreReady, databasePods, node, nodeOf, nodes } from "../support/ha/cluster";
+import { allPodsAreReady, databasePods } from "../support/ha/cluster";
 import { failures } from "../support/ha/loop";
 import { blockWith } from "../support/manual";
 import { copyStackFiles, stackFolder } from "../support/stack-copy";
@@ -101,35 +91,6 @@ test("The root password changes without a failed API call, and the operator uses
 test("After mariadb-upgrade, no node has anything left to upgrade", async () => {
   await follow(step("mariadb-upgrade"));
   assert.equal((await follow(step("mariadb-upgrade"))).match(/already upgraded/g)?.length, 3);
-});
-
-test("Two nodes start a cluster without the third, which joins it later", async (context) => {
-  await write();
-  const missing = await nodeOf("database-0");
-  for (const name of nodes) await node("stop", name);
-  await sleep(5);
-  for (const name of nodes.filter((name) => name !== missing)) await node("start", name);
-  try {
-    // By the time that somebody reads the manual, the operator is waiting for the missing node.
-    await eventually("the operator has begun its recovery", 600, async () => {
-      const { status } = await kubectlJson("get", "mariadb", "database", "-n", namespace);
-      return status.conditions.some(({ type, status }) => type === "GaleraReady" && status === "False");
-    });
-    await sleep(30);
-    const [newest] = await eventually("both nodes have logged their position", 300, async () => {
-      const positions = [...(await follow(step("initial position"))).matchAll(/^pod\/(\S+) .*:(\d+)$/gm)];
-      return positions.length === 2 && positions.sort((a, b) => Number(b[2]) - Number(a[2]));
-    });
-    const start = Date.now();
-    await follow(step('"POD"').replace("POD", newest[1]));
-    await eventually("Keystone takes writes", 900, write);
-    context.diagnostic(`writes resumed after ${Math.round((Date.now() - start) / 1000)} s`);
-  } finally {
-    await node("start", missing);
-  }
-  await eventually("all pods are ready", 900, allPodsAreReady);
-  await follow(step(": null"));
-  await assertHealthy(3);
 });
 
 for (const replicas of [1, 3])

@@ -12,6 +12,7 @@ import { up } from "../../local/up";
 import { type Api, apiAs } from "../support/api";
 import { eventually, kubectl, namespace, secret } from "../support/cloud";
 import { allPodsAreReady, databasePods, killPods, primary } from "../support/ha/cluster";
+import { boot } from "../support/ha/instances";
 import { failures, loop } from "../support/ha/loop";
 import { counterOf } from "../support/ha/one-server";
 import { connector, connectTo } from "../support/ha/writer";
@@ -50,26 +51,10 @@ const total = async (pods: any[], counter: string) =>
     (sum, count) => sum + count,
   );
 
-async function boot(vcpus: number, status: string): Promise<string> {
-  const name = randomUUID();
-  const image = await api("image", "POST /v2/images", { name, disk_format: "raw", container_format: "bare" });
-  await api("image", `PUT /v2/images/${image.id}/file`, "disk".repeat(256));
-  const { flavor } = await api("compute", "POST /flavors", { flavor: { name, vcpus, ram: 64, disk: 1 } });
-  const { server } = await api("compute", "POST /servers", {
-    server: { name, imageRef: image.id, flavorRef: flavor.id, networks: "none" },
-  });
-  await eventually(
-    status,
-    200,
-    async () => (await api("compute", `GET /servers/${server.id}`)).server.status === status,
-  );
-  return server.id;
-}
-
 test("Instances in cell0 and in cell1 are each listed once", async () => {
-  instance = await boot(1, "ACTIVE");
+  instance = await boot(api, 1, "ACTIVE");
   // More cores than a node of the fake driver has.
-  const unscheduled = await boot(8, "ERROR");
+  const unscheduled = await boot(api, 8, "ERROR");
   const { servers } = await api("compute", "GET /servers");
   for (const id of [instance, unscheduled])
     assert.equal(servers.filter((one: any) => one.id === id).length, 1);

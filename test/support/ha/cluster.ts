@@ -58,9 +58,13 @@ export async function nodeWithoutPrimary(): Promise<string> {
 }
 
 /** For `eventually`: fails with the names of the pods that are unready or terminating. */
-export async function allPodsAreReady(): Promise<true> {
+export const allPodsAreReady = (): Promise<true> => podsAreReadyOn();
+
+/** The same for the pods of some nodes. */
+export async function podsAreReadyOn(names?: string[]): Promise<true> {
   const { items } = await kubectlJson<{ items: any[] }>("get", "pods", "--all-namespaces");
   const unready = items
+    .filter(({ spec }) => !names || names.includes(spec.nodeName))
     // After a node failure, a Job's failed pod remains next to its replacement.
     .filter(({ status }) => !["Succeeded", "Failed"].includes(status.phase))
     .filter((pod) => pod.metadata.deletionTimestamp || !isReady(pod))
