@@ -23,10 +23,14 @@ const follow = (commands: string) =>
     timeout: 900,
   });
 
-/** Replaces a stopped node, up to the update of the stack. */
-async function replace(lost: string): Promise<void> {
+/** Takes a stopped node out of service, and returns the list of its pods. */
+async function taint(lost: string): Promise<string> {
   await kubectl("wait", "node", lost, "--for=condition=Ready=Unknown", "--timeout=100s");
-  const listed = await follow(step("NoExecute").replaceAll("NODE", lost));
+  return follow(step("NoExecute").replaceAll("NODE", lost));
+}
+
+/** The steps between the taint and the update of the stack. */
+async function replace(lost: string, listed: string): Promise<void> {
   const numbered = (commands: string) =>
     commands.replaceAll(
       /(queue-server|database|ovn-[ns]b)-N/g,
@@ -96,7 +100,8 @@ async function cutPowerWhileReplicasLag(): Promise<void> {
   for (const name of nodes) await node("stop", name);
 }
 
-async function bootstrapMariadb(): Promise<void> {
+/** Returns the pod that MariaDB bootstraps from, and the other remaining one. */
+async function forceBootstrap(): Promise<[string, string]> {
   const [newest, other] = await eventually("both nodes have logged their position", 300, async () => {
     const positions = [...(await follow(step("initial position"))).matchAll(/^(database-\d) .*:(\d+)$/gm)];
     return (
@@ -104,6 +109,10 @@ async function bootstrapMariadb(): Promise<void> {
     );
   });
   await follow(step('"POD"').replace("POD", newest));
+  return [newest, other];
+}
+
+async function joinSecondReplica([newest, other]: [string, string]): Promise<void> {
   await eventually("the bootstrapped pod is ready", 420, () =>
     kubectl("wait", "-n", namespace, `pod/${newest}`, "--for=condition=Ready", "--timeout=0"),
   );
@@ -124,7 +133,10 @@ test("A node is replaced with empty volumes under load, and the cloud then survi
   const lost = await nodeOf("database-0");
   const before = await claimIds();
 
-  const act = () => node("stop", lost).then(() => replace(lost));
+  const act = async () => {
+    await node("stop", lost);
+    await replace(lost, await taint(lost));
+  };
   const replaced = await drill({ title: "node replaced with empty volumes", act });
 
   nothingIsLost(replaced);
@@ -151,7 +163,9 @@ test("After a full outage, two nodes boot an instance, and the third rejoins wit
   await sleep(30);
 
   const start = Date.now();
-  await bootstrapMariadb();
+  const replicas = await forceBootstrap();
+  const listed = await taint(missing);
+  await joinSecondReplica(replicas);
   await forceRabbitmqBoot(missing);
 
   await eventually("the pods of the remaining nodes are ready", 600, () => podsAreReadyOn(remaining));
@@ -161,7 +175,7 @@ test("After a full outage, two nodes boot an instance, and the third rejoins wit
   await api("network", `DELETE /v2.0/networks/${network.id}`);
   context.diagnostic(`an instance booted ${Math.round((Date.now() - start) / 1000)} s after the first step`);
 
-  await replace(missing);
+  await replace(missing, listed);
   await eventually("all pods are ready", 900, allPodsAreReady);
   await follow(step(": null"));
   await finishReplacement();
