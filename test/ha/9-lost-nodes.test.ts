@@ -119,8 +119,7 @@ async function joinSecondReplica([newest, other]: [string, string]): Promise<voi
   await follow(step("openstack database-N").replace("database-N", other));
 }
 
-async function forceRabbitmqBoot(missing: string): Promise<void> {
-  const pod = (await nodeOf("queue-server-0")) === missing ? "queue-server-1" : "queue-server-0";
+async function forceRabbitmqBoot(pod: string): Promise<void> {
   const { status } = await kubectlJson("get", "pod", pod, "-n", namespace);
   if (!status.containerStatuses[0].state.running) await kubectl("delete", "pod", pod, "-n", namespace);
   await eventually("force_boot succeeds", 120, () =>
@@ -166,7 +165,7 @@ test("After a full outage, two nodes boot an instance, and the third rejoins wit
   const replicas = await forceBootstrap();
   const listed = await taint(missing);
   await joinSecondReplica(replicas);
-  await forceRabbitmqBoot(missing);
+  await forceRabbitmqBoot(/^queue-server-0 /m.test(listed) ? "queue-server-1" : "queue-server-0");
 
   await eventually("the pods of the remaining nodes are ready", 600, () => podsAreReadyOn(remaining));
   const api = await apiAs();
