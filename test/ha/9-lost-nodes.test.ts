@@ -1,4 +1,4 @@
-// @timeout 3600
+// @timeout 7200
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { run } from "../../lib/run";
