@@ -3,7 +3,7 @@ import { after, before, test } from "node:test";
 import { apiAs } from "../support/api";
 import { eventually, kubectl, kubectlJson, namespace, pulumi, up } from "../support/cloud";
 import { skipCheckpoints } from "../support/operator";
-import { nbctl } from "../support/ovn";
+import { assertOvnMembers, nbctl } from "../support/ovn";
 
 /** A switch that Neutron does not know, so that no repair can hide its loss. */
 const canary = "canary";
@@ -21,17 +21,8 @@ async function assertWorking(): Promise<void> {
   assert.ok(switches.includes(network.id));
 }
 
-async function untilMembers(count: number): Promise<void> {
-  const status = ["ovs-appctl", "--target=/run/ovn/server.ctl", "cluster/status"];
-  for (const [pod, database] of Object.entries({
-    "ovn-nb-0": "OVN_Northbound",
-    "ovn-sb-0": "OVN_Southbound",
-  }))
-    await eventually(`${database} has ${count} members`, 120, async () => {
-      const text = await kubectl("exec", "-n", namespace, pod, "--", ...status, database);
-      return text.includes("Status: cluster member") && text.match(/ at ssl:/g)?.length === count;
-    });
-}
+const untilMembers = (count: number) =>
+  eventually(`OVN's databases have ${count} members`, 120, () => assertOvnMembers(count));
 
 before(async () => {
   skipCheckpoints();

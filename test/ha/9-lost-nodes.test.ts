@@ -11,6 +11,7 @@ import { drill } from "../support/ha/drill";
 import { boot } from "../support/ha/instances";
 import { answeredWithin, nothingIsLost } from "../support/ha/outcome";
 import { blockWith } from "../support/manual";
+import { assertOvnMembers } from "../support/ovn";
 import { queuesHaveReplicas } from "../support/queues";
 
 /* The commands of docs/lost-nodes.md, as they are printed there. */
@@ -58,16 +59,7 @@ async function assertOvnHasThreeMembers(): Promise<void> {
     const placement = await Promise.all([0, 1, 2].map((number) => nodeOf(`${database}-${number}`)));
     assert.deepEqual(placement.sort(), nodes, database);
   }
-  for (const [pod, database] of [
-    ["ovn-nb-0", "OVN_Northbound"],
-    ["ovn-sb-0", "OVN_Southbound"],
-  ]) {
-    const status = await kubectl(
-      ...["exec", "-n", namespace, pod, "--"],
-      ...["ovs-appctl", "--target=/run/ovn/server.ctl", "cluster/status", database],
-    );
-    assert.equal(status.match(/^ +\w+ \(\w+ at ssl:/gm)?.length, 3, status);
-  }
+  await assertOvnMembers(3);
 }
 
 /** The last step, after which everything is redundant again and matches the stack. */
