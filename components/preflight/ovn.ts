@@ -45,7 +45,8 @@ export function checkOvnScaleDown(replicas: OvnReplica[], { settings, footprint 
 }
 
 /** While a node is drained or lost, the scheduler may put two replicas on one node. Nothing moves them back. */
-export function checkOvnSpread(replicas: OvnReplica[]): Finding[] {
+export function checkOvnSpread(replicas: OvnReplica[], nodeCount: number): Finding[] {
+  if (nodeCount === 1) return [];
   return databases.flatMap((database) => {
     const members = replicas.filter(({ name }) => name.startsWith(database));
     const nodes = new Set(members.map(({ node }) => node).filter(Boolean));

@@ -40,7 +40,7 @@ export async function findingsOn(
     ...checkTables(cluster.migrations, settings),
     ...checkUpgradePaths(cluster.migrations, settings),
     ...checkOvnScaleDown(cluster.ovnReplicas ?? [], chosen),
-    ...checkOvnSpread(cluster.ovnReplicas ?? []),
+    ...checkOvnSpread(cluster.ovnReplicas ?? [], cluster.nodes.length),
     ...checkNodes(cluster, chosen),
     ...checkDomain(cluster, settings),
     ...checkNetworkPlugin(cluster, chosen),

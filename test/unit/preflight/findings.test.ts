@@ -163,6 +163,12 @@ test("A node that has the majority of an OVN database's replicas is a warning in
     assert.deepEqual(await check(...nodes), [], nodes.join());
 });
 
+test("On a single node, OVN's replicas have nowhere to move, and are no warning", async () => {
+  const ovnReplicas = [0, 1, 2].map((index) => ({ name: `ovn-sb-${index}`, node: "a", isReady: true }));
+  const settings = { database: { replicas: 1 }, queue: { replicas: 1 } };
+  assert.deepEqual(await findings({ nodes: [node("a")], ovnReplicas }, settings), []);
+});
+
 test("Images in files may have a class of their own", async () => {
   const disks = storageClass("disks", { provisioner: "rbd.csi.ceph.com" });
   const files = storageClass("files", { metadata: { name: "files" } });
