@@ -1,15 +1,14 @@
 // @timeout 7200
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
-import { run } from "../../lib/run";
 import { rootSql } from "../../local/sql";
 import { type Api, apiAs } from "../support/api";
 import { endpoints, eventually, kubectl, mariadb, namespace, pulumi, secret } from "../support/cloud";
 import { startApiClients } from "../support/ha/api-clients";
 import { allPodsAreReady, databasePods } from "../support/ha/cluster";
 import { failures } from "../support/ha/loop";
-import { blockWith } from "../support/manual";
-import { copyStackFiles, stackFolder } from "../support/stack-copy";
+import { blockWith, follow } from "../support/manual";
+import { copyStackFiles } from "../support/stack-copy";
 
 /* The commands of docs/database.md, as they are printed there. */
 
@@ -18,12 +17,7 @@ copyStackFiles();
 const step = (text: string) => blockWith("docs/database.md", text);
 
 /** Runs steps in one shell, after the page's functions. */
-const follow = (...steps: string[]) =>
-  run("bash", ["-ec", [step("as_root()"), ...steps].join("\n")], {
-    cwd: stackFolder,
-    env: { PULUMI_SKIP_CONFIRMATIONS: "true", PULUMI_SKIP_CHECKPOINTS: "true" },
-    timeout: 1800,
-  });
+const withFunctions = (...steps: string[]) => follow(step("as_root()"), ...steps);
 
 let api: Api;
 const projects: string[] = [];
@@ -62,7 +56,7 @@ test("The root password changes without a failed API call, and the operator uses
   const clients = await startApiClients(await endpoints("base"));
   context.after(() => Promise.all(clients.map(({ stop }) => stop())));
 
-  await follow(step("ALTER USER"));
+  await withFunctions(step("ALTER USER"));
 
   assert.deepEqual(
     clients.flatMap((client) => failures(client)),
@@ -89,14 +83,18 @@ test("The root password changes without a failed API call, and the operator uses
 });
 
 test("After mariadb-upgrade, no node has anything left to upgrade", async () => {
-  await follow(step("mariadb-upgrade"));
-  assert.equal((await follow(step("mariadb-upgrade"))).match(/already upgraded/g)?.length, 3);
+  await withFunctions(step("mariadb-upgrade"));
+  assert.equal((await withFunctions(step("mariadb-upgrade"))).match(/already upgraded/g)?.length, 3);
 });
 
 for (const replicas of [1, 3])
   test(`The data moves to ${replicas === 1 ? "a single node" : "a Galera cluster"}`, async () => {
     await write();
-    assert.match(await follow(step("mariadb-dump")), /Dump completed/);
-    await follow(step("Retain"), step("REPLICAS").replace("REPLICAS", `${replicas}`), step("<cloud.sql"));
+    assert.match(await withFunctions(step("mariadb-dump")), /Dump completed/);
+    await withFunctions(
+      step("Retain"),
+      step("REPLICAS").replace("REPLICAS", `${replicas}`),
+      step("<cloud.sql"),
+    );
     await assertHealthy(replicas);
   });

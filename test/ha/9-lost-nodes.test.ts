@@ -1,7 +1,6 @@
 // @timeout 7200
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { run } from "../../lib/run";
 import { sleep } from "../../local/node/process";
 import { rootSql } from "../../local/sql";
 import { apiAs } from "../support/api";
@@ -10,19 +9,13 @@ import { allPodsAreReady, node, nodeOf, nodes, podsAreReadyOn, powerCut } from "
 import { drill } from "../support/ha/drill";
 import { boot } from "../support/ha/instances";
 import { answeredWithin, nothingIsLost } from "../support/ha/outcome";
-import { blockWith } from "../support/manual";
+import { blockWith, follow } from "../support/manual";
 import { assertOvnMembers } from "../support/ovn";
 import { queuesHaveReplicas } from "../support/queues";
 
 /* The commands of docs/lost-nodes.md, as they are printed there. */
 
 const step = (text: string) => blockWith("docs/lost-nodes.md", text);
-
-const follow = (commands: string) =>
-  run("bash", ["-ec", commands], {
-    env: { PULUMI_SKIP_CONFIRMATIONS: "true", PULUMI_SKIP_CHECKPOINTS: "true" },
-    timeout: 900,
-  });
 
 /** Takes a stopped node out of service, and returns the list of its pods. */
 async function taint(lost: string): Promise<string> {

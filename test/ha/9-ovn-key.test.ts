@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { ovnIdentity, ovnPorts } from "../../components/openstack/ovn/access";
-import { attempt, run } from "../../lib/run";
+import { attempt } from "../../lib/run";
 import { apiAs } from "../support/api";
 import { eventually, kubectlJson, namespace, secret, up } from "../support/cloud";
 import { allPodsAreReady } from "../support/ha/cluster";
-import { blockWith } from "../support/manual";
+import { blockWith, follow } from "../support/manual";
 import { skipCheckpoints } from "../support/operator";
 import { nbctl, sbctl } from "../support/ovn";
 
@@ -38,8 +38,7 @@ function connect({ pod, port }: Replica, key: string, command: string[], line?: 
   return attempt("kubectl", exec, { input: key, line });
 }
 
-const follow = (text: string): Promise<string> =>
-  run("bash", ["-ec", blockWith("docs/credentials.md", text)], { timeout: 900 });
+const step = (text: string) => blockWith("docs/credentials.md", text);
 
 /** Replaces the key, and asserts that the old one opens no connection and has lost those that it had. */
 async function rotateOvnKey(): Promise<void> {
@@ -52,7 +51,7 @@ async function rotateOvnKey(): Promise<void> {
     ).then(() => connected.delete(replica.pod));
   await eventually("the old key has connected", 60, async () => connected.size === all.length);
 
-  await follow(ovnIdentity.secret);
+  await follow(step(ovnIdentity.secret));
 
   assert.deepEqual([...connected], []);
   const key = await currentKey();
@@ -100,6 +99,6 @@ test("With per-node certificates, the nodes connect again after their restart", 
   await up({ "genestack:nodeCertificates": true }, "base");
   context.after(() => up({}, "base"));
   await rotateOvnKey();
-  await follow("metadata-agent");
+  await follow(step("metadata-agent"));
   await assertClientsWork(context);
 });

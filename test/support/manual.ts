@@ -4,6 +4,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { project } from "../../lib/paths";
+import { run } from "../../lib/run";
+import { stackFolder } from "./stack-copy";
 
 /** All Markdown files, from the project's root. */
 export const pages = execFileSync("git", ["ls-files", "*.md"], { cwd: project, encoding: "utf8" })
@@ -28,6 +30,14 @@ export function blockWith(page: string, text: string): string {
   assert.equal(found.length, 1, `blocks of ${page} with "${text}"`);
   return found[0]!.code;
 }
+
+/** Runs commands of the manual in one shell, beside the stack files, and returns their output. */
+export const follow = (...commands: string[]): Promise<string> =>
+  run("bash", ["-ec", commands.join("\n")], {
+    cwd: stackFolder,
+    env: { PULUMI_SKIP_CONFIRMATIONS: "true", PULUMI_SKIP_CHECKPOINTS: "true" },
+    timeout: 1800,
+  });
 
 /** Every YAML block of the manual, as the `config` of a stack file. */
 export const yamlExamples = () =>
