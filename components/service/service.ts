@@ -253,6 +253,7 @@ export class OpenStackService extends pulumi.ComponentResource {
   private createSecrets(description: ServiceDescription, args: OpenStackServiceArgs) {
     const { name } = description;
     const secrets = { ...description.secrets, ...limitsSecrets(description) };
+    const ofUsers = Object.values(description.identity?.users ?? {}).map(({ secret }) => secret);
     const ready: pulumi.Resource[] = [];
     const versions: Record<string, pulumi.Output<string>> = {};
     for (const [part, kind] of Object.entries(secrets)) {
@@ -265,7 +266,9 @@ export class OpenStackService extends pulumi.ComponentResource {
       const credentials = this.createPassword(name, part, args);
       this.own.set(part, credentials);
       ready.push(credentials.secret);
-      versions[`${name}-${part}`] = credentials.version;
+      // A restore of Keystone can bring back a user's old password, or remove the user.
+      const restore = ofUsers.includes(part) ? args.backups?.jobsRestoreOf(name, "keystone") : undefined;
+      versions[`${name}-${part}`] = versionOf(credentials, restore);
     }
     return { ready, versions };
   }

@@ -2,54 +2,17 @@ import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { before, test } from "node:test";
-import * as pulumi from "@pulumi/pulumi";
-import { Cache, Database, Queue } from "../../../components/infrastructure";
 import { keysOf } from "../../../components/install/backups";
-import { installServices, type Services } from "../../../components/install/services";
+import type { Services } from "../../../components/install/services";
 import { programText, withImports } from "../../../components/service/program";
 import { scriptFiles, scriptPath } from "../../../components/service/script-files";
 import { project } from "../../../lib/paths";
 import { apiPorts } from "../../../releases/services";
 import { versions } from "../../../releases/versions";
-import { specOf } from "../../../settings/footprints";
-import { cloudSettings } from "../../../settings/read";
 import { serviceNames } from "../../../settings/schema";
 import { services } from "../../../settings/services";
-import { record, type Recording } from "../infrastructure/record";
-
-/** With every setting that adds a Secret which a Job fills. */
-const spec = specOf(
-  cloudSettings({
-    footprint: "aio",
-    domain: "cloud.example.org",
-    imageRegistry: "registry.example.org",
-    services: serviceNames,
-    nodeCertificates: "true",
-    glance: { config: { "glance-api.conf": { DEFAULT: { use_keystone_limits: true } } } },
-    nova: { config: { "nova.conf": { quota: { driver: "nova.quota.UnifiedLimitsDriver" } } } },
-    cinder: {
-      backends: {
-        ceph: {
-          type: "rbd",
-          pool: "volumes",
-          user: "cinder",
-          secret: "ceph",
-          secretUuid: "457eb676-33da-42ec-9a8c-9293d545c337",
-          monitors: ["10.0.0.1"],
-        },
-      },
-    },
-    octavia: { amphora: {} },
-    ironic: {
-      network: {
-        physicalNetwork: "physnet1",
-        subnet: "10.20.0.0/24",
-        gateway: "10.20.0.1",
-        pool: { start: "10.20.0.10", end: "10.20.0.250" },
-      },
-    },
-  }),
-);
+import type { Recording } from "../infrastructure/record";
+import { recordServices, spec } from "./all-services";
 
 /** The objects that OVN patches for its RBAC. */
 const southbound = [
@@ -66,22 +29,9 @@ let installed: Services;
 let recording: Recording;
 
 before(async () => {
-  recording = await record(
-    (opts) => {
-      const server = { namespace: "openstack", image: "server:1", replicas: 1, storage: { size: "1Gi" } };
-      const infrastructure = {
-        database: new Database("database", server, opts),
-        queue: new Queue("queue", server, opts),
-        cache: new Cache("cache", { ...server, memory: 64 }, opts),
-      };
-      installed = installServices(spec, infrastructure, {
-        parent: new pulumi.ComponentResource("test:test:Cloud", "cloud", {}, opts),
-        namespace: new pulumi.ComponentResource("test:test:Namespace", "openstack"),
-        priorityClass: new pulumi.ComponentResource("test:test:PriorityClass", "priority"),
-      });
-    },
-    { render: ({ release_name }) => (release_name === "ovn" ? southbound : []) },
-  );
+  ({ installed, recording } = await recordServices(({ release_name }) =>
+    release_name === "ovn" ? southbound : [],
+  ));
 });
 
 const duplicatesIn = (items: unknown[]) => items.filter((item, index) => items.indexOf(item) !== index);
