@@ -74,6 +74,7 @@ export class Backups extends pulumi.ComponentResource {
           }),
         ),
         patches: args.patches,
+        secretVersions: { [reader.secretName]: reader.version },
         postRender: (objects) => [
           ...objects,
           ...cachePolicies(args.cache, "backup", ["restore", "direct-restore"]),

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { after, before, test } from "node:test";
-import { endpoints, eventually, kubectl, namespace, secret, up } from "../support/cloud";
+import { setTimeout } from "node:timers/promises";
+import { defaultServices } from "../../settings/schema";
+import { endpoints, eventually, kubectl, namespace, pulumi, secret, up } from "../support/cloud";
 import { createMember, deleteMember, type Member } from "../support/member";
 import { addServices, headersOf } from "../support/services";
 
@@ -11,8 +13,13 @@ const members: Member[] = [];
 let owner: Record<string, string>;
 let url: string;
 
+const settings = {
+  "genestack:services": [...defaultServices, "zaqar"],
+  "genestack:zaqar": { replicas: { min: 2, max: 3 } },
+};
+
 before(async () => {
-  await addServices(["zaqar"], { "genestack:zaqar": { replicas: { min: 2, max: 3 } } });
+  await addServices(["zaqar"], settings);
   members.push(await createMember("sender"), await createMember("stranger"));
   owner = await headersOf(members[0]);
   url = `${(await endpoints()).zaqar}/v2/queues`;
@@ -90,7 +97,8 @@ test("Another server takes over from one that answers no more", async (context) 
   await eventually("a message is taken", 60, () => post("after"));
   context.diagnostic(`messages waited for ${(Date.now() - start) / 1000} s`);
   assert.notEqual(await primary(), lost);
-  assert.deepEqual(await bodies(), ["before", "after"]);
+  // Each other API worker also times out once on its connection to the old primary.
+  assert.deepEqual(await eventually("the messages", 30, () => bodies()), ["before", "after"]);
 });
 
 test("After all of them were off, the one with the newest messages goes on", async () => {
@@ -111,4 +119,25 @@ test("Sentinels are idle afterwards, and have not logged the password", async ()
     );
     assert.ok(!(await kubectl("logs", "-n", namespace, pod)).includes(password!));
   }
+});
+
+test("No acknowledged message is lost while Valkey's password is rotated", async (context) => {
+  const replace = "--replace=**RandomPassword::zaqar-store-password";
+  const update = pulumi(["up", "--yes", "--skip-preview", replace], settings);
+  const send = async () =>
+    (await ask("POST", "/rotation/messages", { messages: [{ body: "" }] })).status === 201;
+  const acknowledged: boolean[] = [];
+  while (!(await Promise.race([update, setTimeout(500)]))) acknowledged.push(await send());
+  const { code, stdout, stderr } = await update;
+  assert.equal(code, 0, stdout + stderr);
+  assert.match(stdout, /replaced/);
+
+  assert.ok(await send());
+  const count = acknowledged.filter(Boolean).length + 1;
+  const { messages } = await ask("GET", "/rotation/stats");
+  context.diagnostic(`${acknowledged.length + 1} sent, ${count} acknowledged, ${messages.total} stored`);
+  assert.ok(messages.total >= count);
+  const priority = "REDISCLI_AUTH=$PASSWORD valkey-cli config get replica-priority";
+  for (const pod of ["zaqar-store-0", "zaqar-store-1", "zaqar-store-2"])
+    assert.match(await kubectl("exec", "-n", namespace, pod, "--", "sh", "-c", priority), /^100$/m, pod);
 });

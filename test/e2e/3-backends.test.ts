@@ -49,7 +49,7 @@ after(async () => {
 
 test("After a rotation of the S3 keys, the manual's command makes the images readable again", async () => {
   assert.deepEqual(await download(), data);
-  await applySecret(await store.rotateKeys());
+  await applySecret(await store.rotateKeys({ escaped: true }));
   await restart(["glance"]);
   // Glance sends its status before it reads the store.
   assert.equal(await download().catch(() => null), null);

@@ -69,6 +69,22 @@ function faultsOf(objects: KubeObject[]): string[] {
   });
 }
 
+/** Workloads that would keep a generated password after its rotation, because the update does not restart them. */
+function withStalePasswords(objects: KubeObject[]): string[] {
+  const secrets = objects
+    .filter(({ kind, stringData }) => kind === "Secret" && stringData)
+    .map(({ metadata }) => metadata.name);
+  assert.ok(secrets.includes("backup-database"));
+  return podsOf(objects)
+    .filter(({ object }) => !object.kind.endsWith("Job"))
+    .flatMap(({ title, spec, annotations }) =>
+      secrets
+        .filter((name) => JSON.stringify(spec).includes(`"${name}"`))
+        .filter((name) => !(`genestack.io/secret-${name}` in annotations))
+        .map((name) => `${title}: ${name}`),
+    );
+}
+
 for (const [release, internalTls] of [
   ["2025.1", false],
   ["2026.1", true],
@@ -83,6 +99,7 @@ for (const [release, internalTls] of [
     });
     const objects = objectsOf(steps).map(({ object }) => object as KubeObject);
     assert.deepEqual(faultsOf(objects), []);
+    assert.deepEqual(withStalePasswords(objects), []);
     const clients = objects
       .filter(({ kind, data }) => kind === "ConfigMap" && data?.["gateway-ca.crt"] === ca)
       .map(({ metadata }) => metadata.labels["app.kubernetes.io/name"]);

@@ -19,8 +19,8 @@ import { eventually } from "./cloud";
 export interface OwnStore {
   /** What a cluster needs to use it: a namespace, and the Secret with its credentials. */
   objects: string;
-  /** Revokes its keys, and returns `objects` with new ones, escaped for oslo.config. */
-  rotateKeys: () => Promise<string>;
+  /** Revokes its keys, and returns `objects` with new ones. oslo.config needs their `$` escaped. */
+  rotateKeys: (options: { escaped: boolean }) => Promise<string>;
   stop: () => void;
 }
 
@@ -31,12 +31,12 @@ export async function startOwnStore(): Promise<OwnStore> {
   let server = await serve(folder, credentials);
   return {
     objects: manifestsFor(credentials),
-    rotateKeys: async () => {
+    rotateKeys: async ({ escaped }) => {
       server.kill();
       await once(server, "exit");
       const rotated = { ...credentials, accessKey: randomUUID(), secretKey: `${randomUUID()}/+$x` };
       server = await serve(folder, rotated);
-      return manifestsFor({ ...rotated, secretKey: rotated.secretKey.split("$").join("$$") });
+      return manifestsFor({ ...rotated, secretKey: rotated.secretKey.split("$").join(escaped ? "$$" : "$") });
     },
     stop: () => {
       server.kill();

@@ -692,6 +692,8 @@ spec:
             type: DisruptionTarget
   template:
     metadata:
+      annotations:
+        genestack.io/secret-backup-database: [unknown]
       labels:
         app.kubernetes.io/component: before
         app.kubernetes.io/instance: backup

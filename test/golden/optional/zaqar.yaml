@@ -558,7 +558,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: zaqar-valkey-sh-e3bb8f34fe31
+                  name: zaqar-valkey-sh-f016a0f29a03
   updateStrategy:
     type: RollingUpdate
   volumeClaimTemplates:
@@ -1713,7 +1713,7 @@ metadata:
   name: zaqar-valkey-sentinel-sh-aba70dd18308
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-valkey-sh-e3bb8f34fe31
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-valkey-sh-f016a0f29a03
 apiVersion: v1
 data:
   valkey.sh: |
@@ -1732,15 +1732,25 @@ data:
       done | sort | uniq -d | grep .
     }
 
+    ask() { REDISCLI_AUTH=$PASSWORD timeout 3 valkey-cli "$@" 2>&1; }
+
     replication() {
       until own=$(getent hosts "$OWN_HOST") && primary=$(elected "$@"); do sleep 1; done
       [ "$primary" = "${own%% *}" ] || echo "replicaof $primary 6379"
       echo "replica-announce-ip ${own%% *}"
       echo "primaryauth $PASSWORD"
+      # During a rotation, the primary still has the old password. Sentinels would elect this replica, although it falls behind.
+      if ask -h "$primary" ping | grep -q WRONGPASS; then echo "replica-priority 0"; fi
       # One that is cut off from the others takes no more writes by the time that they replace it.
       echo "min-replicas-to-write 1"
       echo "min-replicas-max-lag 3"
     }
+
+    options=$([ $# = 0 ] || replication "$@")
+
+    case $options in *"replica-priority 0"*)
+      until ask info replication | grep -q '^master_link_status:up' && ask config set replica-priority 100; do sleep 1; done &
+    esac
 
     exec valkey-server - <<END
     dir $folder
@@ -1749,7 +1759,7 @@ data:
     appendonly yes
     appendfsync always
     save ""
-    $([ $# = 0 ] || replication "$@")
+    $options
     END
 immutable: true
 kind: ConfigMap
@@ -1760,7 +1770,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-valkey-sh-e3bb8f34fe31
+  name: zaqar-valkey-sh-f016a0f29a03
   namespace: openstack
 ---
 # kubernetes:core/v1:Service zaqar-chart/Service/openstack/zaqar-api

@@ -135,7 +135,7 @@ async function made(over: Partial<BackupsArgs>, log?: boolean) {
                 apiVersion: "batch/v1",
                 kind: "Job",
                 metadata: { name: "backup-before" },
-                spec: { template: {} },
+                spec: { template: { spec: {} } },
               },
             ]
           : [],
