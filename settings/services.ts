@@ -8,3 +8,12 @@ export const services: readonly ServiceDefinition<Spec>[] = definitions;
 
 export const installedServices = (settings: Pick<Settings, "services">): ServiceDefinition<Spec>[] =>
   services.filter(({ name }) => settings.services.includes(name));
+
+/** Secrets with the keys that decrypt what the services' databases hold. The order is part of the Jobs' names. */
+export function keySecrets(spec: Spec): string[] {
+  const keys = (service: string) => services.find(({ name }) => name === service)?.backup?.keys ?? [];
+  return [
+    ...spec.settings.services.flatMap(keys),
+    ...installedServices(spec.settings).flatMap(({ backup }) => backup?.optionalKeys?.(spec) ?? []),
+  ];
+}

@@ -3,18 +3,9 @@ import { images } from "../../releases/images";
 import { tablesOf } from "../../releases/tables";
 import type { Spec } from "../../settings/footprints";
 import { backupImageOf, releaseOf } from "../../settings/images";
-import { services as definitions, installedServices } from "../../settings/services";
+import { keySecrets } from "../../settings/services";
 import { Backups } from "../backup";
 import type { Cache, Database } from "../infrastructure";
-
-/** Secrets with the keys that decrypt what the services' databases hold. The order is part of the Jobs' names. */
-export function keysOf(spec: Spec): string[] {
-  const keys = (service: string) => definitions.find(({ name }) => name === service)?.backup?.keys ?? [];
-  return [
-    ...spec.settings.services.flatMap(keys),
-    ...installedServices(spec.settings).flatMap(({ backup }) => backup?.optionalKeys?.(spec) ?? []),
-  ];
-}
 
 /** Saves the databases of the services that the settings name; undefined where they name none. */
 export function createBackups(
@@ -36,7 +27,7 @@ export function createBackups(
       target: backup.target ?? { type: "volume", size: footprint.backups ?? "50Gi" },
       images: { mariadb: images(settings.imageRegistry).mariadb, openstack },
       releases: Object.fromEntries(releases),
-      keys: keysOf({ settings, footprint }),
+      keys: keySecrets({ settings, footprint }),
       ...{ storageClass: settings.storageClass || undefined, retain: settings.retainData },
     },
     opts,

@@ -8,6 +8,7 @@ import type { Finding } from "./finding";
 import { checkWays } from "./gateway";
 import { imageFindings } from "./images";
 import { checkIssuers } from "./issuers";
+import { checkKeys } from "./keys";
 import { checkMonitoring } from "./monitoring";
 import { checkNetworkPlugin } from "./network-plugin";
 import { checkNodes } from "./nodes";
@@ -36,6 +37,7 @@ export async function findingsOn(
     ...checkStorage(cluster, chosen),
     ...checkBackups(cluster, settings),
     ...checkSecrets(cluster, chosen, rendered),
+    ...checkKeys(cluster, chosen),
     ...(cluster.ceph ?? []),
     ...checkTables(cluster.migrations, settings),
     ...checkUpgradePaths(cluster.migrations, settings),

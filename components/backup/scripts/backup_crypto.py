@@ -46,16 +46,23 @@ def encrypt(source: pathlib.Path, result: pathlib.Path) -> None:
     source.unlink()
 
 
+def is_openssl(source: pathlib.Path) -> bool:
+    with source.open("rb") as file:
+        return file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
+
+
+def can_decrypt(source: pathlib.Path) -> bool:
+    return is_openssl(source) or shutil.which("gpg") is not None
+
+
 def decrypt(source: pathlib.Path, result: pathlib.Path) -> None:
     """Deletes the source, which the caller must have authenticated."""
-    with source.open("rb") as file:
-        is_openssl = file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
-    if is_openssl:
-        openssl(source, result, "-d")
-    elif shutil.which("gpg"):
-        gpg(source, result, "--decrypt")
-    else:
+    if not can_decrypt(source):
         sys.exit(f"cannot decrypt the backup, because {NO_GPG}")
+    if is_openssl(source):
+        openssl(source, result, "-d")
+    else:
+        gpg(source, result, "--decrypt")
     source.unlink()
 
 

@@ -91,4 +91,4 @@ def wait_for_secret(name: str) -> tuple[dict, dict[str, bytes]]:
             if error.code != 404:
                 raise
         time.sleep(1)
-    sys.exit(f"Secret {name} does not exist")
+    sys.exit(f"Secret {name} does not exist\n  fix: kubectl create secret generic {name} -n openstack, and restore again")

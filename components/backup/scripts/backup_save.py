@@ -11,7 +11,8 @@ import backup_keys
 import backup_manifest
 import backup_releases
 from backup_crypto import digest, file_digest
-from backup_store import backups, configuration
+from backup_keys import Data
+from backup_store import backups, configuration, download
 
 
 def save(work: pathlib.Path, why: str) -> str | None:
@@ -21,7 +22,7 @@ def save(work: pathlib.Path, why: str) -> str | None:
     if not databases:
         print("there are no databases to back up yet")
         return None
-    secrets = backup_keys.read_secrets()
+    secrets = with_lost_keys(backup_keys.read_secrets(), work)
     (work / "keys.json").write_text(json.dumps(secrets))
     files = {f"{name}.enc": encrypt(work / name) for name in ["databases.sql.zst", "keys.json"]}
     manifest = {
@@ -49,6 +50,33 @@ def save(work: pathlib.Path, why: str) -> str | None:
     for warning in backup_crypto.warnings():
         print(f"Warning: {warning}", file=sys.stderr)
     return point
+
+
+def with_lost_keys(secrets: dict[str, Data], work: pathlib.Path) -> dict[str, Data]:
+    """Copies a deleted Secret from the previous backup. Retention would otherwise delete its last copy."""
+    lost = [name for name in configuration()["keys"] if name not in secrets]
+    previous = previous_keys(work) if lost else {}
+    copied = {name: previous[name] for name in lost if name in previous}
+    for name in copied:
+        print(
+            f"Warning: the Secret {name} is missing or empty, so its keys are copied from the previous backup\n"
+            "  fix: see docs/backups.md#recover-a-lost-key",
+            file=sys.stderr,
+        )
+    return {**secrets, **copied}
+
+
+def previous_keys(work: pathlib.Path) -> dict[str, Data]:
+    """From the newest backup whose keys are intact and readable."""
+    encrypted, plain = work / "previous-keys.enc", work / "previous-keys"
+    for point, manifest in reversed(backup_manifest.read_all().items()):
+        if not backup_manifest.is_own(manifest):
+            continue
+        download(backups(), f"{point}/keys.json.enc", encrypted)
+        if file_digest(encrypted) == manifest["files"]["keys.json.enc"] and backup_crypto.can_decrypt(encrypted):
+            backup_crypto.decrypt(encrypted, plain)
+            return json.loads(plain.read_text())
+    return {}
 
 
 def read_table(file: pathlib.Path) -> dict[str, str]:

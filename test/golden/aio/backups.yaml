@@ -317,7 +317,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-6586974cb3af
+                      name: backup-direct-restore-programs-60576f94e956
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -478,7 +478,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-9556005ec21c
+                      name: backup-drill-programs-11fa012328c8
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -658,7 +658,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-44636648ce5e
+                      name: backup-before-programs-ff7eefea80b1
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -666,7 +666,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-b0a424b4456e
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-cf5c8d227526
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -678,7 +678,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-b0a424b4456e
+  name: backup-before-cf5c8d227526
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -830,7 +830,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-44636648ce5e
+                  name: backup-before-programs-ff7eefea80b1
         - emptyDir: {}
           name: work
 ---
@@ -926,7 +926,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-44636648ce5e
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-ff7eefea80b1
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -978,16 +978,23 @@ data:
         source.unlink()
 
 
+    def is_openssl(source: pathlib.Path) -> bool:
+        with source.open("rb") as file:
+            return file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
+
+
+    def can_decrypt(source: pathlib.Path) -> bool:
+        return is_openssl(source) or shutil.which("gpg") is not None
+
+
     def decrypt(source: pathlib.Path, result: pathlib.Path) -> None:
         """Deletes the source, which the caller must have authenticated."""
-        with source.open("rb") as file:
-            is_openssl = file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
-        if is_openssl:
-            openssl(source, result, "-d")
-        elif shutil.which("gpg"):
-            gpg(source, result, "--decrypt")
-        else:
+        if not can_decrypt(source):
             sys.exit(f"cannot decrypt the backup, because {NO_GPG}")
+        if is_openssl(source):
+            openssl(source, result, "-d")
+        else:
+            gpg(source, result, "--decrypt")
         source.unlink()
 
 
@@ -1312,7 +1319,7 @@ data:
                 if error.code != 404:
                     raise
             time.sleep(1)
-        sys.exit(f"Secret {name} does not exist")
+        sys.exit(f"Secret {name} does not exist\n  fix: kubectl create secret generic {name} -n openstack, and restore again")
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
@@ -1629,7 +1636,8 @@ data:
     import backup_manifest
     import backup_releases
     from backup_crypto import digest, file_digest
-    from backup_store import backups, configuration
+    from backup_keys import Data
+    from backup_store import backups, configuration, download
 
 
     def save(work: pathlib.Path, why: str) -> str | None:
@@ -1639,7 +1647,7 @@ data:
         if not databases:
             print("there are no databases to back up yet")
             return None
-        secrets = backup_keys.read_secrets()
+        secrets = with_lost_keys(backup_keys.read_secrets(), work)
         (work / "keys.json").write_text(json.dumps(secrets))
         files = {f"{name}.enc": encrypt(work / name) for name in ["databases.sql.zst", "keys.json"]}
         manifest = {
@@ -1667,6 +1675,33 @@ data:
         for warning in backup_crypto.warnings():
             print(f"Warning: {warning}", file=sys.stderr)
         return point
+
+
+    def with_lost_keys(secrets: dict[str, Data], work: pathlib.Path) -> dict[str, Data]:
+        """Copies a deleted Secret from the previous backup. Retention would otherwise delete its last copy."""
+        lost = [name for name in configuration()["keys"] if name not in secrets]
+        previous = previous_keys(work) if lost else {}
+        copied = {name: previous[name] for name in lost if name in previous}
+        for name in copied:
+            print(
+                f"Warning: the Secret {name} is missing or empty, so its keys are copied from the previous backup\n"
+                "  fix: see docs/backups.md#recover-a-lost-key",
+                file=sys.stderr,
+            )
+        return {**secrets, **copied}
+
+
+    def previous_keys(work: pathlib.Path) -> dict[str, Data]:
+        """From the newest backup whose keys are intact and readable."""
+        encrypted, plain = work / "previous-keys.enc", work / "previous-keys"
+        for point, manifest in reversed(backup_manifest.read_all().items()):
+            if not backup_manifest.is_own(manifest):
+                continue
+            download(backups(), f"{point}/keys.json.enc", encrypted)
+            if file_digest(encrypted) == manifest["files"]["keys.json.enc"] and backup_crypto.can_decrypt(encrypted):
+                backup_crypto.decrypt(encrypted, plain)
+                return json.loads(plain.read_text())
+        return {}
 
 
     def read_table(file: pathlib.Path) -> dict[str, str]:
@@ -2232,10 +2267,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-44636648ce5e
+  name: backup-before-programs-ff7eefea80b1
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-6586974cb3af
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-60576f94e956
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -2315,16 +2350,23 @@ data:
         source.unlink()
 
 
+    def is_openssl(source: pathlib.Path) -> bool:
+        with source.open("rb") as file:
+            return file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
+
+
+    def can_decrypt(source: pathlib.Path) -> bool:
+        return is_openssl(source) or shutil.which("gpg") is not None
+
+
     def decrypt(source: pathlib.Path, result: pathlib.Path) -> None:
         """Deletes the source, which the caller must have authenticated."""
-        with source.open("rb") as file:
-            is_openssl = file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
-        if is_openssl:
-            openssl(source, result, "-d")
-        elif shutil.which("gpg"):
-            gpg(source, result, "--decrypt")
-        else:
+        if not can_decrypt(source):
             sys.exit(f"cannot decrypt the backup, because {NO_GPG}")
+        if is_openssl(source):
+            openssl(source, result, "-d")
+        else:
+            gpg(source, result, "--decrypt")
         source.unlink()
 
 
@@ -2649,7 +2691,7 @@ data:
                 if error.code != 404:
                     raise
             time.sleep(1)
-        sys.exit(f"Secret {name} does not exist")
+        sys.exit(f"Secret {name} does not exist\n  fix: kubectl create secret generic {name} -n openstack, and restore again")
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
@@ -2966,7 +3008,8 @@ data:
     import backup_manifest
     import backup_releases
     from backup_crypto import digest, file_digest
-    from backup_store import backups, configuration
+    from backup_keys import Data
+    from backup_store import backups, configuration, download
 
 
     def save(work: pathlib.Path, why: str) -> str | None:
@@ -2976,7 +3019,7 @@ data:
         if not databases:
             print("there are no databases to back up yet")
             return None
-        secrets = backup_keys.read_secrets()
+        secrets = with_lost_keys(backup_keys.read_secrets(), work)
         (work / "keys.json").write_text(json.dumps(secrets))
         files = {f"{name}.enc": encrypt(work / name) for name in ["databases.sql.zst", "keys.json"]}
         manifest = {
@@ -3004,6 +3047,33 @@ data:
         for warning in backup_crypto.warnings():
             print(f"Warning: {warning}", file=sys.stderr)
         return point
+
+
+    def with_lost_keys(secrets: dict[str, Data], work: pathlib.Path) -> dict[str, Data]:
+        """Copies a deleted Secret from the previous backup. Retention would otherwise delete its last copy."""
+        lost = [name for name in configuration()["keys"] if name not in secrets]
+        previous = previous_keys(work) if lost else {}
+        copied = {name: previous[name] for name in lost if name in previous}
+        for name in copied:
+            print(
+                f"Warning: the Secret {name} is missing or empty, so its keys are copied from the previous backup\n"
+                "  fix: see docs/backups.md#recover-a-lost-key",
+                file=sys.stderr,
+            )
+        return {**secrets, **copied}
+
+
+    def previous_keys(work: pathlib.Path) -> dict[str, Data]:
+        """From the newest backup whose keys are intact and readable."""
+        encrypted, plain = work / "previous-keys.enc", work / "previous-keys"
+        for point, manifest in reversed(backup_manifest.read_all().items()):
+            if not backup_manifest.is_own(manifest):
+                continue
+            download(backups(), f"{point}/keys.json.enc", encrypted)
+            if file_digest(encrypted) == manifest["files"]["keys.json.enc"] and backup_crypto.can_decrypt(encrypted):
+                backup_crypto.decrypt(encrypted, plain)
+                return json.loads(plain.read_text())
+        return {}
 
 
     def read_table(file: pathlib.Path) -> dict[str, str]:
@@ -3729,10 +3799,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-6586974cb3af
+  name: backup-direct-restore-programs-60576f94e956
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-9556005ec21c
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-11fa012328c8
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3812,16 +3882,23 @@ data:
         source.unlink()
 
 
+    def is_openssl(source: pathlib.Path) -> bool:
+        with source.open("rb") as file:
+            return file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
+
+
+    def can_decrypt(source: pathlib.Path) -> bool:
+        return is_openssl(source) or shutil.which("gpg") is not None
+
+
     def decrypt(source: pathlib.Path, result: pathlib.Path) -> None:
         """Deletes the source, which the caller must have authenticated."""
-        with source.open("rb") as file:
-            is_openssl = file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
-        if is_openssl:
-            openssl(source, result, "-d")
-        elif shutil.which("gpg"):
-            gpg(source, result, "--decrypt")
-        else:
+        if not can_decrypt(source):
             sys.exit(f"cannot decrypt the backup, because {NO_GPG}")
+        if is_openssl(source):
+            openssl(source, result, "-d")
+        else:
+            gpg(source, result, "--decrypt")
         source.unlink()
 
 
@@ -4146,7 +4223,7 @@ data:
                 if error.code != 404:
                     raise
             time.sleep(1)
-        sys.exit(f"Secret {name} does not exist")
+        sys.exit(f"Secret {name} does not exist\n  fix: kubectl create secret generic {name} -n openstack, and restore again")
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
@@ -4463,7 +4540,8 @@ data:
     import backup_manifest
     import backup_releases
     from backup_crypto import digest, file_digest
-    from backup_store import backups, configuration
+    from backup_keys import Data
+    from backup_store import backups, configuration, download
 
 
     def save(work: pathlib.Path, why: str) -> str | None:
@@ -4473,7 +4551,7 @@ data:
         if not databases:
             print("there are no databases to back up yet")
             return None
-        secrets = backup_keys.read_secrets()
+        secrets = with_lost_keys(backup_keys.read_secrets(), work)
         (work / "keys.json").write_text(json.dumps(secrets))
         files = {f"{name}.enc": encrypt(work / name) for name in ["databases.sql.zst", "keys.json"]}
         manifest = {
@@ -4501,6 +4579,33 @@ data:
         for warning in backup_crypto.warnings():
             print(f"Warning: {warning}", file=sys.stderr)
         return point
+
+
+    def with_lost_keys(secrets: dict[str, Data], work: pathlib.Path) -> dict[str, Data]:
+        """Copies a deleted Secret from the previous backup. Retention would otherwise delete its last copy."""
+        lost = [name for name in configuration()["keys"] if name not in secrets]
+        previous = previous_keys(work) if lost else {}
+        copied = {name: previous[name] for name in lost if name in previous}
+        for name in copied:
+            print(
+                f"Warning: the Secret {name} is missing or empty, so its keys are copied from the previous backup\n"
+                "  fix: see docs/backups.md#recover-a-lost-key",
+                file=sys.stderr,
+            )
+        return {**secrets, **copied}
+
+
+    def previous_keys(work: pathlib.Path) -> dict[str, Data]:
+        """From the newest backup whose keys are intact and readable."""
+        encrypted, plain = work / "previous-keys.enc", work / "previous-keys"
+        for point, manifest in reversed(backup_manifest.read_all().items()):
+            if not backup_manifest.is_own(manifest):
+                continue
+            download(backups(), f"{point}/keys.json.enc", encrypted)
+            if file_digest(encrypted) == manifest["files"]["keys.json.enc"] and backup_crypto.can_decrypt(encrypted):
+                backup_crypto.decrypt(encrypted, plain)
+                return json.loads(plain.read_text())
+        return {}
 
 
     def read_table(file: pathlib.Path) -> dict[str, str]:
@@ -5221,7 +5326,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-9556005ec21c
+  name: backup-drill-programs-11fa012328c8
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4

@@ -319,7 +319,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-6586974cb3af
+                      name: backup-direct-restore-programs-60576f94e956
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -480,7 +480,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-9556005ec21c
+                      name: backup-drill-programs-11fa012328c8
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -660,7 +660,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-44636648ce5e
+                      name: backup-before-programs-ff7eefea80b1
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -668,7 +668,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-cb3cb5ce87a4
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-e408d2af68cd
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -680,7 +680,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-cb3cb5ce87a4
+  name: backup-before-e408d2af68cd
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -832,7 +832,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-44636648ce5e
+                  name: backup-before-programs-ff7eefea80b1
         - emptyDir: {}
           name: work
 ---
@@ -928,7 +928,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-44636648ce5e
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-ff7eefea80b1
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -980,16 +980,23 @@ data:
         source.unlink()
 
 
+    def is_openssl(source: pathlib.Path) -> bool:
+        with source.open("rb") as file:
+            return file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
+
+
+    def can_decrypt(source: pathlib.Path) -> bool:
+        return is_openssl(source) or shutil.which("gpg") is not None
+
+
     def decrypt(source: pathlib.Path, result: pathlib.Path) -> None:
         """Deletes the source, which the caller must have authenticated."""
-        with source.open("rb") as file:
-            is_openssl = file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
-        if is_openssl:
-            openssl(source, result, "-d")
-        elif shutil.which("gpg"):
-            gpg(source, result, "--decrypt")
-        else:
+        if not can_decrypt(source):
             sys.exit(f"cannot decrypt the backup, because {NO_GPG}")
+        if is_openssl(source):
+            openssl(source, result, "-d")
+        else:
+            gpg(source, result, "--decrypt")
         source.unlink()
 
 
@@ -1314,7 +1321,7 @@ data:
                 if error.code != 404:
                     raise
             time.sleep(1)
-        sys.exit(f"Secret {name} does not exist")
+        sys.exit(f"Secret {name} does not exist\n  fix: kubectl create secret generic {name} -n openstack, and restore again")
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
@@ -1631,7 +1638,8 @@ data:
     import backup_manifest
     import backup_releases
     from backup_crypto import digest, file_digest
-    from backup_store import backups, configuration
+    from backup_keys import Data
+    from backup_store import backups, configuration, download
 
 
     def save(work: pathlib.Path, why: str) -> str | None:
@@ -1641,7 +1649,7 @@ data:
         if not databases:
             print("there are no databases to back up yet")
             return None
-        secrets = backup_keys.read_secrets()
+        secrets = with_lost_keys(backup_keys.read_secrets(), work)
         (work / "keys.json").write_text(json.dumps(secrets))
         files = {f"{name}.enc": encrypt(work / name) for name in ["databases.sql.zst", "keys.json"]}
         manifest = {
@@ -1669,6 +1677,33 @@ data:
         for warning in backup_crypto.warnings():
             print(f"Warning: {warning}", file=sys.stderr)
         return point
+
+
+    def with_lost_keys(secrets: dict[str, Data], work: pathlib.Path) -> dict[str, Data]:
+        """Copies a deleted Secret from the previous backup. Retention would otherwise delete its last copy."""
+        lost = [name for name in configuration()["keys"] if name not in secrets]
+        previous = previous_keys(work) if lost else {}
+        copied = {name: previous[name] for name in lost if name in previous}
+        for name in copied:
+            print(
+                f"Warning: the Secret {name} is missing or empty, so its keys are copied from the previous backup\n"
+                "  fix: see docs/backups.md#recover-a-lost-key",
+                file=sys.stderr,
+            )
+        return {**secrets, **copied}
+
+
+    def previous_keys(work: pathlib.Path) -> dict[str, Data]:
+        """From the newest backup whose keys are intact and readable."""
+        encrypted, plain = work / "previous-keys.enc", work / "previous-keys"
+        for point, manifest in reversed(backup_manifest.read_all().items()):
+            if not backup_manifest.is_own(manifest):
+                continue
+            download(backups(), f"{point}/keys.json.enc", encrypted)
+            if file_digest(encrypted) == manifest["files"]["keys.json.enc"] and backup_crypto.can_decrypt(encrypted):
+                backup_crypto.decrypt(encrypted, plain)
+                return json.loads(plain.read_text())
+        return {}
 
 
     def read_table(file: pathlib.Path) -> dict[str, str]:
@@ -2234,10 +2269,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-44636648ce5e
+  name: backup-before-programs-ff7eefea80b1
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-6586974cb3af
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-60576f94e956
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -2317,16 +2352,23 @@ data:
         source.unlink()
 
 
+    def is_openssl(source: pathlib.Path) -> bool:
+        with source.open("rb") as file:
+            return file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
+
+
+    def can_decrypt(source: pathlib.Path) -> bool:
+        return is_openssl(source) or shutil.which("gpg") is not None
+
+
     def decrypt(source: pathlib.Path, result: pathlib.Path) -> None:
         """Deletes the source, which the caller must have authenticated."""
-        with source.open("rb") as file:
-            is_openssl = file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
-        if is_openssl:
-            openssl(source, result, "-d")
-        elif shutil.which("gpg"):
-            gpg(source, result, "--decrypt")
-        else:
+        if not can_decrypt(source):
             sys.exit(f"cannot decrypt the backup, because {NO_GPG}")
+        if is_openssl(source):
+            openssl(source, result, "-d")
+        else:
+            gpg(source, result, "--decrypt")
         source.unlink()
 
 
@@ -2651,7 +2693,7 @@ data:
                 if error.code != 404:
                     raise
             time.sleep(1)
-        sys.exit(f"Secret {name} does not exist")
+        sys.exit(f"Secret {name} does not exist\n  fix: kubectl create secret generic {name} -n openstack, and restore again")
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
@@ -2968,7 +3010,8 @@ data:
     import backup_manifest
     import backup_releases
     from backup_crypto import digest, file_digest
-    from backup_store import backups, configuration
+    from backup_keys import Data
+    from backup_store import backups, configuration, download
 
 
     def save(work: pathlib.Path, why: str) -> str | None:
@@ -2978,7 +3021,7 @@ data:
         if not databases:
             print("there are no databases to back up yet")
             return None
-        secrets = backup_keys.read_secrets()
+        secrets = with_lost_keys(backup_keys.read_secrets(), work)
         (work / "keys.json").write_text(json.dumps(secrets))
         files = {f"{name}.enc": encrypt(work / name) for name in ["databases.sql.zst", "keys.json"]}
         manifest = {
@@ -3006,6 +3049,33 @@ data:
         for warning in backup_crypto.warnings():
             print(f"Warning: {warning}", file=sys.stderr)
         return point
+
+
+    def with_lost_keys(secrets: dict[str, Data], work: pathlib.Path) -> dict[str, Data]:
+        """Copies a deleted Secret from the previous backup. Retention would otherwise delete its last copy."""
+        lost = [name for name in configuration()["keys"] if name not in secrets]
+        previous = previous_keys(work) if lost else {}
+        copied = {name: previous[name] for name in lost if name in previous}
+        for name in copied:
+            print(
+                f"Warning: the Secret {name} is missing or empty, so its keys are copied from the previous backup\n"
+                "  fix: see docs/backups.md#recover-a-lost-key",
+                file=sys.stderr,
+            )
+        return {**secrets, **copied}
+
+
+    def previous_keys(work: pathlib.Path) -> dict[str, Data]:
+        """From the newest backup whose keys are intact and readable."""
+        encrypted, plain = work / "previous-keys.enc", work / "previous-keys"
+        for point, manifest in reversed(backup_manifest.read_all().items()):
+            if not backup_manifest.is_own(manifest):
+                continue
+            download(backups(), f"{point}/keys.json.enc", encrypted)
+            if file_digest(encrypted) == manifest["files"]["keys.json.enc"] and backup_crypto.can_decrypt(encrypted):
+                backup_crypto.decrypt(encrypted, plain)
+                return json.loads(plain.read_text())
+        return {}
 
 
     def read_table(file: pathlib.Path) -> dict[str, str]:
@@ -3731,10 +3801,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-6586974cb3af
+  name: backup-direct-restore-programs-60576f94e956
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-9556005ec21c
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-11fa012328c8
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3814,16 +3884,23 @@ data:
         source.unlink()
 
 
+    def is_openssl(source: pathlib.Path) -> bool:
+        with source.open("rb") as file:
+            return file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
+
+
+    def can_decrypt(source: pathlib.Path) -> bool:
+        return is_openssl(source) or shutil.which("gpg") is not None
+
+
     def decrypt(source: pathlib.Path, result: pathlib.Path) -> None:
         """Deletes the source, which the caller must have authenticated."""
-        with source.open("rb") as file:
-            is_openssl = file.read(len(OPENSSL_MAGIC)) == OPENSSL_MAGIC
-        if is_openssl:
-            openssl(source, result, "-d")
-        elif shutil.which("gpg"):
-            gpg(source, result, "--decrypt")
-        else:
+        if not can_decrypt(source):
             sys.exit(f"cannot decrypt the backup, because {NO_GPG}")
+        if is_openssl(source):
+            openssl(source, result, "-d")
+        else:
+            gpg(source, result, "--decrypt")
         source.unlink()
 
 
@@ -4148,7 +4225,7 @@ data:
                 if error.code != 404:
                     raise
             time.sleep(1)
-        sys.exit(f"Secret {name} does not exist")
+        sys.exit(f"Secret {name} does not exist\n  fix: kubectl create secret generic {name} -n openstack, and restore again")
   backup_log.py: |
     """Stores the log of a backup: the changes to the databases and keys since its dump.
 
@@ -4465,7 +4542,8 @@ data:
     import backup_manifest
     import backup_releases
     from backup_crypto import digest, file_digest
-    from backup_store import backups, configuration
+    from backup_keys import Data
+    from backup_store import backups, configuration, download
 
 
     def save(work: pathlib.Path, why: str) -> str | None:
@@ -4475,7 +4553,7 @@ data:
         if not databases:
             print("there are no databases to back up yet")
             return None
-        secrets = backup_keys.read_secrets()
+        secrets = with_lost_keys(backup_keys.read_secrets(), work)
         (work / "keys.json").write_text(json.dumps(secrets))
         files = {f"{name}.enc": encrypt(work / name) for name in ["databases.sql.zst", "keys.json"]}
         manifest = {
@@ -4503,6 +4581,33 @@ data:
         for warning in backup_crypto.warnings():
             print(f"Warning: {warning}", file=sys.stderr)
         return point
+
+
+    def with_lost_keys(secrets: dict[str, Data], work: pathlib.Path) -> dict[str, Data]:
+        """Copies a deleted Secret from the previous backup. Retention would otherwise delete its last copy."""
+        lost = [name for name in configuration()["keys"] if name not in secrets]
+        previous = previous_keys(work) if lost else {}
+        copied = {name: previous[name] for name in lost if name in previous}
+        for name in copied:
+            print(
+                f"Warning: the Secret {name} is missing or empty, so its keys are copied from the previous backup\n"
+                "  fix: see docs/backups.md#recover-a-lost-key",
+                file=sys.stderr,
+            )
+        return {**secrets, **copied}
+
+
+    def previous_keys(work: pathlib.Path) -> dict[str, Data]:
+        """From the newest backup whose keys are intact and readable."""
+        encrypted, plain = work / "previous-keys.enc", work / "previous-keys"
+        for point, manifest in reversed(backup_manifest.read_all().items()):
+            if not backup_manifest.is_own(manifest):
+                continue
+            download(backups(), f"{point}/keys.json.enc", encrypted)
+            if file_digest(encrypted) == manifest["files"]["keys.json.enc"] and backup_crypto.can_decrypt(encrypted):
+                backup_crypto.decrypt(encrypted, plain)
+                return json.loads(plain.read_text())
+        return {}
 
 
     def read_table(file: pathlib.Path) -> dict[str, str]:
@@ -5223,7 +5328,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-9556005ec21c
+  name: backup-drill-programs-11fa012328c8
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { before, test } from "node:test";
-import { keysOf } from "../../../components/install/backups";
 import type { Services } from "../../../components/install/services";
 import { programText, withImports } from "../../../components/service/program";
 import { scriptFiles, scriptPath } from "../../../components/service/script-files";
@@ -10,7 +9,7 @@ import { project } from "../../../lib/paths";
 import { apiPorts } from "../../../releases/services";
 import { versions } from "../../../releases/versions";
 import { serviceNames } from "../../../settings/schema";
-import { services } from "../../../settings/services";
+import { keySecrets, services } from "../../../settings/services";
 import type { Recording } from "../infrastructure/record";
 import { recordServices, spec } from "./all-services";
 
@@ -78,7 +77,7 @@ test("Each Secret that a Job fills is either backed up or marked disposable", ()
     .filter(({ inputs, ignored }) => inputs.kind === "Secret" && ignored.includes("data"))
     .map(({ inputs }) => inputs.metadata.name);
   const disposable = services.flatMap(({ backup }) => backup?.disposable ?? []);
-  assert.deepEqual(filled.sort(), [...keysOf(spec), ...disposable].sort());
+  assert.deepEqual(filled.sort(), [...keySecrets(spec), ...disposable].sort());
 });
 
 test("Scripts have unique names, and import only their own folder's and the shared ones", () => {

@@ -123,6 +123,25 @@ test("what was saved comes back, keys included", { skip }, async () => {
   assert.deepEqual(server.data, { "kek.conf": btoa("the key of all keys"), more: btoa("since then") });
 });
 
+test("A deleted key outlives the retention, and a damaged copy of it", { skip }, async () => {
+  const keys = server.data;
+  const retention = { KEEP_POINTS: "1", KEEP_DAYS: "1" };
+  await save({}, 9);
+  writeFileSync(join(folders.points, await save({}, 8), "keys.json.enc"), "damaged");
+  server.data = undefined;
+
+  await save(retention, 7);
+  const point = await save(retention);
+
+  assert.deepEqual(
+    readdirSync(folders.points).filter((name) => name !== "tables"),
+    [point],
+  );
+  assert.equal((await fetchPoint("latest")).code, 0);
+  assert.equal((await restorePoints(["finish", folders.work])).code, 0);
+  assert.deepEqual(server.data, keys);
+});
+
 test("one service's data comes back with its own keys, and the others keep theirs", { skip }, async () => {
   const point = await save();
   server.data = { "kek.conf": btoa("a newer one") };

@@ -1,0 +1,50 @@
+import type { Spec } from "../../settings/footprints";
+import { keySecrets } from "../../settings/services";
+import { type Restore, restoreName, restoreOf } from "../backup/restore";
+import { type KubeObject, podSpec } from "../chart/object";
+import type { Cluster } from "./cluster";
+import type { Finding } from "./finding";
+import { secretReferences } from "./secret-references";
+import { componentOf, serviceOfJob } from "./tables";
+
+/**
+ * An update would replace a lost key with a new one, or start Barbican with its public default key. A workload is created only after
+ * its key, so one that reads an empty Secret has had data in it.
+ */
+export function checkKeys(
+  { secrets, workloads = [], jobs = [] }: Pick<Cluster, "secrets" | "workloads" | "jobs">,
+  spec: Spec,
+): Finding[] {
+  const restore = pendingRestore(spec, jobs);
+  return keySecrets(spec).flatMap((name): Finding[] => {
+    const keys = secrets.get(name);
+    const readers = workloads.filter((workload) =>
+      secretReferences(podSpec(workload)).some(({ secret }) => secret === name),
+    );
+    if (keys?.size || !readers[0]) return [];
+    // A restore fills the Secret, but may not create it.
+    if (keys && restoreOf(restore, serviceOfJob(readers[0]))) return [];
+    const names = readers.map(({ kind, metadata }) => `${kind.toLowerCase()}/${metadata.name}`);
+    return [
+      {
+        what: `the Secret openstack/${name}, which has the keys of ${names.join(" and ")}, is ${keys ? "empty" : "missing"}`,
+        remedy: "recover it from the backups; see docs/backups.md#recover-a-lost-key",
+        blocks: "every update",
+      },
+    ];
+  });
+}
+
+/** `genestack:restore` stays in the stack file after its Job has completed. */
+function pendingRestore({ settings }: Spec, jobs: KubeObject[]): Restore | undefined {
+  const { point, ...rest } = settings.restore;
+  if (point === undefined) return undefined;
+  const restore = { point, ...rest };
+  const isDone = jobs.some(
+    (job) =>
+      componentOf(job) === "restore" &&
+      job.status?.completionTime &&
+      JSON.stringify(podSpec(job)).includes(JSON.stringify(restoreName(restore))),
+  );
+  return isDone ? undefined : restore;
+}
