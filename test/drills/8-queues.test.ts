@@ -58,6 +58,28 @@ test("A message is posted, claimed and deleted, and another project sees nothing
   assert.deepEqual(await bodies(), []);
 });
 
+// Before the failovers: the primary is still zaqar-store-0, which the rollout replaces last.
+test("No acknowledged message is lost while Valkey's password is rotated", async (context) => {
+  const replace = "--replace=**RandomPassword::zaqar-store-password";
+  const update = pulumi(["up", "--yes", "--skip-preview", replace], settings);
+  const send = async () =>
+    (await ask("POST", "/rotation/messages", { messages: [{ body: "" }] })).status === 201;
+  const acknowledged: boolean[] = [];
+  while (!(await Promise.race([update, setTimeout(500)]))) acknowledged.push(await send());
+  const { code, stdout, stderr } = await update;
+  assert.equal(code, 0, stdout + stderr);
+  assert.match(stdout, /replaced/);
+
+  assert.ok(await send());
+  const count = acknowledged.filter(Boolean).length + 1;
+  const { messages } = await ask("GET", "/rotation/stats");
+  context.diagnostic(`${acknowledged.length + 1} sent, ${count} acknowledged, ${messages.total} stored`);
+  assert.ok(messages.total >= count);
+  const priority = "REDISCLI_AUTH=$PASSWORD valkey-cli config get replica-priority";
+  for (const pod of ["zaqar-store-0", "zaqar-store-1", "zaqar-store-2"])
+    assert.match(await kubectl("exec", "-n", namespace, pod, "--", "sh", "-c", priority), /^100$/m, pod);
+});
+
 const sentinel = (...command: string[]) =>
   kubectl(
     "exec",
@@ -119,25 +141,4 @@ test("Sentinels are idle afterwards, and have not logged the password", async ()
     );
     assert.ok(!(await kubectl("logs", "-n", namespace, pod)).includes(password!));
   }
-});
-
-test("No acknowledged message is lost while Valkey's password is rotated", async (context) => {
-  const replace = "--replace=**RandomPassword::zaqar-store-password";
-  const update = pulumi(["up", "--yes", "--skip-preview", replace], settings);
-  const send = async () =>
-    (await ask("POST", "/rotation/messages", { messages: [{ body: "" }] })).status === 201;
-  const acknowledged: boolean[] = [];
-  while (!(await Promise.race([update, setTimeout(500)]))) acknowledged.push(await send());
-  const { code, stdout, stderr } = await update;
-  assert.equal(code, 0, stdout + stderr);
-  assert.match(stdout, /replaced/);
-
-  assert.ok(await send());
-  const count = acknowledged.filter(Boolean).length + 1;
-  const { messages } = await ask("GET", "/rotation/stats");
-  context.diagnostic(`${acknowledged.length + 1} sent, ${count} acknowledged, ${messages.total} stored`);
-  assert.ok(messages.total >= count);
-  const priority = "REDISCLI_AUTH=$PASSWORD valkey-cli config get replica-priority";
-  for (const pod of ["zaqar-store-0", "zaqar-store-1", "zaqar-store-2"])
-    assert.match(await kubectl("exec", "-n", namespace, pod, "--", "sh", "-c", priority), /^100$/m, pod);
 });
