@@ -4,7 +4,7 @@ import { environmentName } from "../../service/configuration";
 import { consumer, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import { type GatewayCa, gatewayCaFile } from "../../service/gateway-ca";
 import type { InstallContext } from "../../service/install-context";
-import { environment, importable, PROGRAMS, python } from "../../service/program";
+import { environment, importable, PROGRAMS, python, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { greenPool } from "../../service/shared-config";
 import { endpoints, type IronicSpec } from "./definition";
@@ -62,6 +62,10 @@ function apiWorkload(release = ""): Workload {
     : wsgi("ironic.wsgi:application=", options);
 }
 
+/** The wrapper is written for the eventlet launcher. */
+const conductorCommand = (release = ""): string[] =>
+  release < "2025.2" ? pythonCommand("ironic_conductor.py") : [`${environment}/bin/ironic-conductor`];
+
 export function ironic({
   release,
   region,
@@ -88,7 +92,7 @@ export function ironic({
     workloads: {
       api: apiWorkload(release),
       // Each has its share of the machines, which reach it at the address of its node.
-      conductor: consumer([...withCa, `${environment}/bin/ironic-conductor`], {
+      conductor: consumer([...withCa, ...conductorCommand(release)], {
         host: { network: true },
         nodes: { onePerNode: true },
         beside: { files: fileServer },

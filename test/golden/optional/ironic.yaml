@@ -321,7 +321,8 @@ spec:
       automountServiceAccountToken: false
       containers:
         - command:
-            - /var/lib/openstack/bin/ironic-conductor
+            - /var/lib/openstack/bin/python
+            - /programs/ironic_conductor.py
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -612,7 +613,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-connected-py-3b29902a4fbc
+                  name: ironic-conductor-programs-f96e7a0c4f69
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -1543,6 +1544,119 @@ metadata:
   name: ironic-api-programs-f2bec7aee995
   namespace: openstack
 ---
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-conductor-programs-f96e7a0c4f69
+apiVersion: v1
+data:
+  connected.py: |
+    """Tells whether the processes of this container are connected to a server, from what the kernel knows.
+
+    A process that takes its work from a queue has no port to ask. Nothing is asked of it, nor of the server, when all is well.
+
+    Usage: connected.py ready HOST PORT   succeeds while there is a connection to the port
+           connected.py alive HOST PORT   fails while there is none although the server answers: a restart would help then,
+                                          and not while the server is away
+    """
+
+    import os
+    import socket
+    import sys
+
+    ESTABLISHED = "01"
+
+
+    def sockets_to(port):
+        """Inodes of the established connections to a port of any address, in this network namespace."""
+        for table in ("/proc/net/tcp", "/proc/net/tcp6"):
+            try:
+                with open(table) as lines:
+                    next(lines)
+                    for line in lines:
+                        _, _, remote, state, *_, inode = line.split()[:10]
+                        if state == ESTABLISHED and int(remote.split(":")[1], 16) == port:
+                            yield inode
+            except FileNotFoundError:
+                # A kernel without IPv6.
+                continue
+
+
+    def own_sockets():
+        """Inodes of the sockets of this container's processes, where it shares the node's processes or not."""
+        mine = group_of("self")
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            try:
+                if group_of(process) != mine:
+                    continue
+                for descriptor in os.listdir(f"/proc/{process}/fd"):
+                    target = os.readlink(f"/proc/{process}/fd/{descriptor}")
+                    if target.startswith("socket:["):
+                        yield target[len("socket:[") : -1]
+            except (FileNotFoundError, PermissionError, ProcessLookupError):
+                # It has ended meanwhile, or is another user's.
+                continue
+
+
+    def group_of(process):
+        with open(f"/proc/{process}/cgroup") as file:
+            return file.read()
+
+
+    def connected(port):
+        return not set(sockets_to(port)).isdisjoint(own_sockets())
+
+
+    def answers(host, port):
+        try:
+            socket.create_connection((host, port), timeout=5).close()
+            return True
+        except OSError:
+            return False
+
+
+    def main(question, host, port):
+        port = int(port)
+        if connected(port):
+            return
+        if question == "ready" or answers(host, port):
+            sys.exit(f"no connection to {host}:{port}")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+  ironic_conductor.py: |
+    """Runs ironic-conductor with its heartbeat outside the worker pool.
+
+    On SIGTERM, the conductor waits for all workers, and ends the heartbeat only afterwards. With the heartbeat as one of them, it
+    never stops, and is killed at the end of its grace period.
+    """
+
+    import sys
+    import threading
+
+    from ironic.cmd import conductor
+
+
+    class Service(conductor.rpc_service.RPCService):
+        def __init__(self, *args: str) -> None:
+            super().__init__(*args)
+            heartbeat = threading.Thread(target=self.manager._conductor_service_record_keepalive, daemon=True)
+            self.manager._conductor_service_record_keepalive = heartbeat.start
+
+
+    if __name__ == "__main__":
+        conductor.rpc_service.RPCService = Service
+        sys.exit(conductor.main())
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: ironic
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: ironic
+    app.kubernetes.io/part-of: genestack
+  name: ironic-conductor-programs-f96e7a0c4f69
+  namespace: openstack
+---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-conf-daefa0fc54fc
 apiVersion: v1
 data:
@@ -1680,96 +1794,6 @@ metadata:
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
   name: ironic-conf-daefa0fc54fc
-  namespace: openstack
----
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-connected-py-3b29902a4fbc
-apiVersion: v1
-data:
-  connected.py: |
-    """Tells whether the processes of this container are connected to a server, from what the kernel knows.
-
-    A process that takes its work from a queue has no port to ask. Nothing is asked of it, nor of the server, when all is well.
-
-    Usage: connected.py ready HOST PORT   succeeds while there is a connection to the port
-           connected.py alive HOST PORT   fails while there is none although the server answers: a restart would help then,
-                                          and not while the server is away
-    """
-
-    import os
-    import socket
-    import sys
-
-    ESTABLISHED = "01"
-
-
-    def sockets_to(port):
-        """Inodes of the established connections to a port of any address, in this network namespace."""
-        for table in ("/proc/net/tcp", "/proc/net/tcp6"):
-            try:
-                with open(table) as lines:
-                    next(lines)
-                    for line in lines:
-                        _, _, remote, state, *_, inode = line.split()[:10]
-                        if state == ESTABLISHED and int(remote.split(":")[1], 16) == port:
-                            yield inode
-            except FileNotFoundError:
-                # A kernel without IPv6.
-                continue
-
-
-    def own_sockets():
-        """Inodes of the sockets of this container's processes, where it shares the node's processes or not."""
-        mine = group_of("self")
-        for process in filter(str.isdigit, os.listdir("/proc")):
-            try:
-                if group_of(process) != mine:
-                    continue
-                for descriptor in os.listdir(f"/proc/{process}/fd"):
-                    target = os.readlink(f"/proc/{process}/fd/{descriptor}")
-                    if target.startswith("socket:["):
-                        yield target[len("socket:[") : -1]
-            except (FileNotFoundError, PermissionError, ProcessLookupError):
-                # It has ended meanwhile, or is another user's.
-                continue
-
-
-    def group_of(process):
-        with open(f"/proc/{process}/cgroup") as file:
-            return file.read()
-
-
-    def connected(port):
-        return not set(sockets_to(port)).isdisjoint(own_sockets())
-
-
-    def answers(host, port):
-        try:
-            socket.create_connection((host, port), timeout=5).close()
-            return True
-        except OSError:
-            return False
-
-
-    def main(question, host, port):
-        port = int(port)
-        if connected(port):
-            return
-        if question == "ready" or answers(host, port):
-            sys.exit(f"no connection to {host}:{port}")
-
-
-    if __name__ == "__main__":
-        main(*sys.argv[1:])
-immutable: true
-kind: ConfigMap
-metadata:
-  labels:
-    app.kubernetes.io/component: configuration
-    app.kubernetes.io/instance: ironic
-    app.kubernetes.io/managed-by: pulumi
-    app.kubernetes.io/name: ironic
-    app.kubernetes.io/part-of: genestack
-  name: ironic-connected-py-3b29902a4fbc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-job-config

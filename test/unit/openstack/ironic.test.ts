@@ -51,5 +51,5 @@ test("The conductor gets the gateway's CA for the agent, unless the operator set
   });
   const config = { "ironic.conf": { agent: { api_ca_file: "/etc/own.crt" } } };
   const own = serviceValues(ironic({ ...args, config }), surroundings).workloads.conductor!;
-  assert.deepEqual(own.command, ["/var/lib/openstack/bin/ironic-conductor"]);
+  assert.deepEqual(own.command, ["/var/lib/openstack/bin/python", "/programs/ironic_conductor.py"]);
 });
