@@ -8,7 +8,7 @@ import { objectStore } from "../../local/node/object-store";
 import { readSettings } from "../../settings/read";
 import { startBareCluster } from "../support/bare-cluster";
 import { eventually, make, openstack, up } from "../support/cloud";
-import { type OwnStore, startOwnStore } from "../support/object-store";
+import { type OwnStore, startOwnStore, useStore } from "../support/object-store";
 import { configure, genestack, stackFile } from "../support/operator";
 import { project } from "../support/preview";
 import { copyStackFiles, stackFolder } from "../support/stack-copy";
@@ -25,8 +25,6 @@ after(async () => {
   store.stop();
 });
 
-const useStore = () => run("kubectl", ["apply", "--server-side", "--filename=-"], { input: store.objects });
-
 /** Makes users for a while; returns when each of them was acknowledged. */
 async function makeUsers(seconds: number): Promise<Map<string, number>> {
   const made = new Map<string, number>();
@@ -40,7 +38,7 @@ async function makeUsers(seconds: number): Promise<Map<string, number>> {
 }
 
 test("A cloud that is lost with its cluster and its state comes back with all that was a minute old", async (context) => {
-  await useStore();
+  await useStore(store.objects);
   await up();
   await eventually("log", 120, async () =>
     (await genestack("backup", "list", "--json")).includes('"until": "'),
@@ -52,7 +50,7 @@ test("A cloud that is lost with its cluster and its state comes back with all th
   // The new state has another salt.
   copyStackFiles();
   configure({ backup });
-  await useStore();
+  await useStore(store.objects);
   await genestack("restore", "latest", "--stack", "aio", "--yes");
 
   // It tells clients of the new authority, and of the new password of admin.

@@ -11,7 +11,7 @@ import { objectStore } from "../../local/node/object-store";
 import { readSettings } from "../../settings/read";
 import { startEmptyCluster } from "../support/bare-cluster";
 import { createImage, eventually, kubectl, make, openstack, up } from "../support/cloud";
-import { type OwnStore, startOwnStore } from "../support/object-store";
+import { type OwnStore, startOwnStore, useStore } from "../support/object-store";
 import {
   boot,
   configure,
@@ -34,7 +34,6 @@ after(async () => {
   store.stop();
 });
 
-const useStore = () => run("kubectl", ["apply", "--server-side", "--filename=-"], { input: store.objects });
 const clusterId = () => kubectl("get", "namespace", "kube-system", "-o=jsonpath={.metadata.uid}");
 
 async function awaitLog(): Promise<void> {
@@ -46,7 +45,7 @@ async function awaitLog(): Promise<void> {
 }
 
 test("A cloud whose cluster is destroyed and whose state is kept comes back with one command", async (context) => {
-  await useStore();
+  await useStore(store.objects);
   await up();
   const readSecret = await storeSecret("before the loss");
   const network = await openstack("network", "create", "before-loss");
@@ -65,7 +64,7 @@ test("A cloud whose cluster is destroyed and whose state is kept comes back with
   await deleteCluster();
   await startEmptyCluster(readSettings(parse(readFileSync(stackFile, "utf8")).config), 1);
   assert.notEqual(await clusterId(), lost);
-  await useStore();
+  await useStore(store.objects);
   const start = Date.now();
   const output = await genestack("restore", "latest", "--stack", "aio", "--yes");
   context.diagnostic(`restored in ${Math.round((Date.now() - start) / 1000)} s`);

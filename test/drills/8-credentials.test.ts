@@ -1,24 +1,18 @@
 // @spoils
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { attempt, run } from "../../lib/run";
+import { attempt } from "../../lib/run";
 import { writeClouds } from "../../local/clouds";
 import { objectStore } from "../../local/node/object-store";
+import { stackOutputs } from "../../local/stack";
 import { type Api, apiAs } from "../support/api";
 import { assertVerified } from "../support/ceph";
 import { startLoop } from "../support/client-loop";
 import { eventually, kubectlJson, mariadb, namespace, secret, sql, up } from "../support/cloud";
 import { pythonIn } from "../support/in-pod";
 import { blockWith, follow } from "../support/manual";
-import { type OwnStore, startOwnStore } from "../support/object-store";
-import {
-  configure,
-  genestack,
-  inProject,
-  skipCheckpoints,
-  storeSecret,
-  takeBackup,
-} from "../support/operator";
+import { type OwnStore, startOwnStore, useStore } from "../support/object-store";
+import { configure, genestack, skipCheckpoints, storeSecret, takeBackup } from "../support/operator";
 import { addServices } from "../support/services";
 
 /* The rotation of passwords and keys, with the commands of docs/credentials.md. */
@@ -28,8 +22,6 @@ skipCheckpoints();
 const step = (text: string) =>
   blockWith("docs/credentials.md", text).replaceAll("--stack base", "--stack aio");
 const rotate = (name: string) => follow(step("RandomPassword").replace("NAME", name));
-
-const useStore = (input: string) => run("kubectl", ["apply", "--server-side", "--filename=-"], { input });
 
 let store: OwnStore;
 let oldBackup: string;
@@ -59,7 +51,10 @@ async function accepts(name: string, password: string): Promise<boolean | undefi
   const logsIn = (credentials: object) =>
     apiAs({ ...credentials, password }).then(
       () => true,
-      (error) => (assert.match(error.message, /"code": ?401/), false),
+      (error) => {
+        assert.match(error.message, /"code": ?401/);
+        return false;
+      },
     );
   if (kind === "admin") return logsIn({});
   if (kind === "keystone") return logsIn({ ...service, username: user });
@@ -75,7 +70,8 @@ for (const name of ["database-glance", "glance-keystone"])
     const loop = await startLoop(500);
     context.after(() => loop.stop());
     await rotate(name);
-    const { answered, failed } = { ...loop, failed: [...loop.failed] };
+    const { answered } = loop;
+    const failed = [...loop.failed];
     await eventually("more requests", 120, async () => loop.answered > answered + 30);
 
     assert.deepEqual(loop.failed, failed);
@@ -117,8 +113,7 @@ test("All passwords are replaced in one update", async (context) => {
 
   await rotate("*");
 
-  const outputs = ["stack", "output", "--json", "--show-secrets", "--stack", "aio"];
-  writeClouds(JSON.parse(await run("pulumi", outputs, inProject)));
+  writeClouds(await stackOutputs({ name: "aio", env: process.env as Record<string, string> }));
 
   await context.test("only the new ones are accepted", async () => {
     const current = await passwords();
@@ -150,7 +145,7 @@ test("The new passwords still work after a restore of a backup that has the old 
   await assertVerified();
 });
 
-test("The binary log is uploaded with new S3 keys after the restart of the Secret's readers", async () => {
+test("The binary log is uploaded with new S3 keys after its pod is restarted", async () => {
   await useStore(await store.rotateKeys({ escaped: false }));
 
   const restarted = await follow(step("xargs").replace("SECRET", objectStore.secret));

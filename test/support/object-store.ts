@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildGo } from "../../images/tools/go";
+import { run } from "../../lib/run";
 import {
   type Credentials,
   objectsFor,
@@ -44,6 +45,10 @@ export async function startOwnStore(): Promise<OwnStore> {
     },
   };
 }
+
+/** Gives the current cluster the `objects` of a store. */
+export const useStore = (objects: string): Promise<string> =>
+  run("kubectl", ["apply", "--server-side", "--filename=-"], { input: objects });
 
 async function serve(folder: string, credentials: Credentials): Promise<ChildProcess> {
   const [args, variables] = storeProcess(folder, credentials);
