@@ -22,7 +22,7 @@ export function checkKeys(
       secretReferences(podSpec(workload)).some(({ secret }) => secret === name),
     );
     if (keys?.size || !readers[0]) return [];
-    // A restore fills the Secret, but may not create it.
+    // A restore fills the Secret, but has no permission to create it.
     if (keys && restoreOf(restore, serviceOfJob(readers[0]))) return [];
     const names = readers.map(({ kind, metadata }) => `${kind.toLowerCase()}/${metadata.name}`);
     return [
