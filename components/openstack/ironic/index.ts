@@ -62,7 +62,6 @@ function apiWorkload(release = ""): Workload {
     : wsgi("ironic.wsgi:application=", options);
 }
 
-/** The wrapper is written for the eventlet launcher. */
 const conductorCommand = (release = ""): string[] =>
   release < "2025.2" ? pythonCommand("ironic_conductor.py") : [`${environment}/bin/ironic-conductor`];
 
