@@ -84,10 +84,11 @@ test("The annotation that the error suggests lets a preview pass", async (contex
 test("Once its images are deleted, the store can be removed", async () => {
   await api("image", `DELETE /v2/images/${image}`);
   await up();
-  assert.deepEqual(
-    (await api("image", "GET /v2/info/stores")).stores.map(({ id }) => id),
-    ["file"],
-  );
+  // The old pod answers until its endpoint is removed.
+  await eventually("Glance has only the store file", 20, async () => {
+    const { stores } = await api("image", "GET /v2/info/stores");
+    return stores.map(({ id }) => id).join() === "file";
+  });
 });
 
 test("Cinder's share and backup driver stay while they are in use", async (context) => {
