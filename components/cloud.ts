@@ -20,7 +20,13 @@ import { installOperators } from "./install/operators";
 import { placePods } from "./install/place-pods";
 import { installCache, installDatabase, installQueue } from "./install/servers";
 import { installServices } from "./install/services";
-import { type Cluster, fixedVolumes, rerunSupersededJobs } from "./preflight";
+import {
+  type Cluster,
+  fixedVolumes,
+  reapplyUnrecordedChanges,
+  rerunSupersededJobs,
+  type Workloads,
+} from "./preflight";
 import { warnOfBrokenRules } from "./production-rules";
 
 export interface CloudArgs {
@@ -120,6 +126,7 @@ function transformations(
     placePods(settings, priorityClassName),
     ...(settings.footprint === "base" ? [warnOfBrokenRules] : []),
     rerunSupersededJobs(jobsOf(checked)),
+    reapplyUnrecordedChanges(workloadsOf(target, checked)),
   ];
 }
 
@@ -128,6 +135,15 @@ const jobsOf = (checked: Promise<Cluster | undefined>): Promise<KubeObject[]> =>
   checked.then(
     (cluster) => cluster?.jobs ?? [],
     () => [],
+  );
+
+const workloadsOf = (target: Promise<Target>, checked: Promise<Cluster | undefined>): Promise<Workloads> =>
+  Promise.all([target, checked]).then(
+    ([{ recorded = [] }, cluster]) => ({
+      recorded,
+      live: [...(cluster?.workloads ?? []), ...(cluster?.daemonSets ?? [])],
+    }),
+    () => ({ recorded: [], live: [] }),
   );
 
 /** False only if the cluster is known to have no volume of the cloud. */

@@ -4,6 +4,7 @@ import { refuseSwitchedContext } from "../../lib/kube-context";
 import { attempt, type RunResult } from "../../lib/run";
 import { Interrupted } from "../command";
 import { stackFolder } from "../stack";
+import { deleteAbandonedWorkloads } from "./abandoned";
 import { ignoreHangup, interruptible } from "./interrupt";
 import type { UpdateOptions } from "./options";
 import { passphraseEnvironment } from "./passphrase";
@@ -67,6 +68,7 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
       const retry = change.retry ?? ["pulumi up --stack", target.stack, ...flags].join(" ");
       if (result.code !== 0) throw updateError(target, retry, result, signal.aborted);
       if (moves) writeFileSync(file, withSetting(readFileSync(file, "utf8"), moveSetting, undefined));
+      await deleteAbandonedWorkloads(target);
       return true;
     } finally {
       for (const step of undo) await step();

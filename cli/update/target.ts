@@ -1,4 +1,4 @@
-import type { KubeObject } from "../../components/chart/object";
+import { describe, isWorkloadType, type KubeObject } from "../../components/chart/object";
 import { cloudType, type Deployed, deployedIn, type StoredResource } from "../../components/cluster/deployed";
 import { isOtherCluster, otherClusterError, readIdentity } from "../../components/cluster/identity";
 import { UserError } from "../../lib/error";
@@ -35,6 +35,8 @@ interface State {
   secretsProvider?: string;
   /** Pulumi was killed during an update. File and bucket backends leave such an update out of the history. */
   hasPendingOperations: boolean;
+  /** The cloud's workloads that a killed update was creating, and that no later update has adopted. */
+  abandoned: KubeObject[];
 }
 
 /** Reads the stack and the current cluster, and refuses a cluster that runs a cloud other than the stack's. */
@@ -81,7 +83,7 @@ interface Deployment {
   manifest?: { time: string };
   resources?: (StoredResource & { urn: string })[];
   secrets_providers?: { type: string };
-  pending_operations?: unknown[];
+  pending_operations?: { type: string; resource: { urn: string; type: string; inputs: KubeObject } }[];
 }
 
 /** Undefined where the stack does not exist. */
@@ -102,13 +104,25 @@ function stateOf(deployment: Deployment, history: PulumiUpdate[]): State {
   const resources = deployment.resources ?? [];
   const name = resources.find(({ type }) => type === cloudType)?.urn.split("::")[3];
   const byUrn = Object.fromEntries(resources.map((resource) => [resource.urn, resource]));
+  const objects = resources.flatMap(({ outputs }) => (outputs?.metadata ? [outputs as KubeObject] : []));
   return {
     cloud: name === undefined ? undefined : deployedIn(byUrn, name),
-    objects: resources.flatMap(({ outputs }) => (outputs?.metadata ? [outputs as KubeObject] : [])),
+    objects,
     secretsProvider: deployment.secrets_providers?.type,
     hasPendingOperations: (deployment.pending_operations ?? []).length > 0 && !isSettled(deployment, history),
+    abandoned: pendingWorkloads(deployment).filter(
+      (one) => !objects.some((other) => describe(other) === describe(one)),
+    ),
   };
 }
+
+const pendingWorkloads = ({ pending_operations: operations = [] }: Deployment): KubeObject[] =>
+  operations
+    .filter(
+      ({ type, resource }) =>
+        type === "creating" && isWorkloadType(resource.type) && resource.urn.includes(cloudType),
+    )
+    .map(({ resource }) => resource.inputs);
 
 /** Whether a successful operation wrote the state last. Pending creates outlive it, until an interactive refresh clears them. */
 function isSettled({ manifest }: Deployment, [last]: PulumiUpdate[]): boolean {

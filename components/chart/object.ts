@@ -73,6 +73,10 @@ const BUILT_IN_DOTTED_GROUPS = new Set([
 /** Kinds of objects that keep pods running. */
 export const WORKLOADS = new Set(["DaemonSet", "Deployment", "StatefulSet"]);
 
+/** For a Pulumi type token. */
+export const isWorkloadType = (type: string): boolean =>
+  WORKLOADS.has(type.replace("kubernetes:apps/v1:", ""));
+
 /** Whether the API server itself knows the kind; others come from a CustomResourceDefinition (or an APIService). */
 export function isBuiltIn(object: { apiVersion: string }): boolean {
   const group = groupOf(object);

@@ -2,8 +2,9 @@ import { existsSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import { UserError } from "../../lib/error";
 import { kubectlWith, NoCluster } from "../../lib/kubectl";
+import type { KubeObject } from "../chart/object";
 import { callerProvider, createDefaultProvider, expandHome, flagsOf } from "./connection";
-import { type Binding, type Deployed, readDeployed } from "./deployed";
+import { type Binding, type Deployed, deployedIn, readResources, workloadsIn } from "./deployed";
 import { type Identity, isOtherCluster, moveCommand, otherClusterError, readIdentity } from "./identity";
 
 /** The cluster that this run works on, once it is known to be the stack's. */
@@ -15,6 +16,8 @@ export interface Target {
   binding: Binding;
   /** While the cloud moves: the UID that its namespace has in the previous cluster. */
   previousNamespace?: string;
+  /** The workloads in the stack's state. */
+  recorded?: KubeObject[];
 }
 
 /** Generous: without the answer, an update of a deployed cloud is refused. */
@@ -43,18 +46,26 @@ async function findTarget(
 ): Promise<Target> {
   const flags = passed ? await flagsOf(passed) : [];
   const provider = passed && (await urnOf(passed));
-  const [deployed, live] = await Promise.all([readDeployed(name), flags && identityOrReason(flags)]);
+  const [resources, live] = await Promise.all([readResources(), flags && identityOrReason(flags)]);
+  const deployed = deployedIn(resources, name);
+  const recorded = workloadsIn(resources);
   if (deployed?.namespace !== undefined) checkProvider(deployed, provider, opts);
   if (live === undefined || live instanceof NoCluster) {
     if (live && deployed && !pulumi.runtime.isDryRun()) throw live;
-    return { flags, isReachable: false, binding: { cluster: deployed?.binding?.cluster, provider } };
+    return {
+      flags,
+      isReachable: false,
+      binding: { cluster: deployed?.binding?.cluster, provider },
+      recorded,
+    };
   }
   const binding = { cluster: live.cluster, provider };
   if (!deployed) return { flags, isReachable: true, binding };
   if (isOtherCluster(deployed, live) && moveTo !== live.cluster)
     throw otherClusterError(pulumi.getStack(), deployed, live);
   const moves = moveTo === live.cluster && deployed.namespace !== live.namespace;
-  return { flags, isReachable: true, binding, previousNamespace: moves ? deployed.namespace : undefined };
+  const previousNamespace = moves ? deployed.namespace : undefined;
+  return { flags, isReachable: true, binding, previousNamespace, recorded };
 }
 
 const urnOf = (resource: pulumi.Resource): Promise<string> =>

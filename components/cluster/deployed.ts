@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { isWorkloadType, type KubeObject } from "../chart/object";
 import { defaultProviderName } from "./connection";
 
 export const cloudType = "genestack:index:Cloud";
@@ -26,16 +27,25 @@ export interface StoredResource {
   outputs?: { binding?: Binding; kubeconfig?: unknown; metadata?: { name?: string; uid?: string } };
 }
 
-/** The engine answers from the last checkpoint, with any backend. Undefined where the stack has no such cloud. */
-export async function readDeployed(name: string): Promise<Deployed | undefined> {
+/** The engine answers from the last checkpoint, with any backend. By URN. */
+export async function readResources(): Promise<Record<string, StoredResource>> {
   const stackName = [pulumi.getOrganization(), pulumi.getProject(), pulumi.getStack()].join("/");
   const { outputs = {} } = (await pulumi.runtime.invoke("pulumi:pulumi:readStackResourceOutputs", {
     stackName,
   })) as { outputs?: Record<string, StoredResource> };
-  return deployedIn(outputs, name);
+  return outputs;
 }
 
-/** @param resources by URN */
+export const workloadsIn = (resources: Record<string, StoredResource>): KubeObject[] =>
+  Object.values(resources).flatMap(({ type, outputs }) =>
+    isWorkloadType(type) && outputs?.metadata ? [outputs as KubeObject] : [],
+  );
+
+/**
+ * Undefined where the stack has no such cloud.
+ *
+ * @param resources by URN
+ */
 export function deployedIn(resources: Record<string, StoredResource>, name: string): Deployed | undefined {
   const find = (type: string, name: string): StoredResource["outputs"] => {
     const [, resource] = Object.entries(resources).find(([urn]) => urn.endsWith(`${type}::${name}`)) ?? [];

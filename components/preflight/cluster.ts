@@ -100,8 +100,12 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
   ] = await Promise.all([
     readNodes,
     readClusterDomains(kubectl, readNodes),
-    items(kubectl, "daemonsets", "--all-namespaces"),
-    Promise.all(namespaces.map((name) => items(kubectl, "deployments,statefulsets", `--namespace=${name}`))),
+    items(kubectl, "daemonsets", "--all-namespaces", "--show-managed-fields"),
+    Promise.all(
+      namespaces.map((name) =>
+        items(kubectl, "deployments,statefulsets", `--namespace=${name}`, "--show-managed-fields"),
+      ),
+    ),
     apis.includes("kubeovn.io")
       ? items(
           kubectl,

@@ -141,6 +141,43 @@ test("A migration that outlives a killed Pulumi is stopped before the restore, a
   );
 });
 
+test("A rollback deletes the workloads that a killed update was creating, unless it has adopted them", async () => {
+  const cloud = "genestack:index:Cloud$";
+  const pending = (kind, name, { type = "creating", parent = cloud } = {}) => {
+    const token = `kubernetes:${kind === "Secret" ? "core" : "apps"}/v1:${kind}`;
+    const inputs = { kind, metadata: { name, namespace: "openstack" } };
+    return {
+      type,
+      resource: { urn: `urn:pulumi:base::genestack::${parent}${token}::${name}`, type: token, inputs },
+    };
+  };
+  const adopted = pending("Deployment", "adopted");
+  const pending_operations = [
+    pending("Deployment", "neutron-periodic"),
+    adopted,
+    pending("Deployment", "updated", { type: "updating" }),
+    pending("Deployment", "of-the-program", { parent: "" }),
+    pending("Secret", "keys"),
+  ];
+  afterUpgrade("failed", [old]);
+  give("state", { deployment: { ...state.deployment, pending_operations } });
+  const resources = [
+    ...state.deployment.resources,
+    { ...adopted.resource, outputs: adopted.resource.inputs },
+  ];
+  give("next-state", { deployment: { ...state.deployment, resources, pending_operations } });
+
+  give("up", "echo pulumi:pulumi:Stack; exit 1");
+  await assert.rejects(run("rollback", "1", "--yes"), /the update failed/);
+  assert.doesNotMatch(calls(), /^kubectl delete (Deployment|Secret)/m);
+
+  give("up", "cp next-state state");
+  await run("rollback", "1", "--yes");
+  assert.deepEqual(calls().match(/^kubectl delete (Deployment|Secret) \S+ \S+/gm), [
+    "kubectl delete Deployment neutron-periodic --namespace=openstack",
+  ]);
+});
+
 test("A backup from after the migration, or an unreadable one, is never the way back", async () => {
   afterUpgrade("failed", [old, job("neutron", "2025.1", failed)]);
   giveLines(backup("20261222T100000Z", "2024.1"), { name: beforeUpgrade.name, unreadable: "damaged" });
