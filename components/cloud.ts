@@ -23,9 +23,10 @@ import { installServices } from "./install/services";
 import {
   type Cluster,
   fixedVolumes,
+  type Objects,
   reapplyUnrecordedChanges,
   rerunSupersededJobs,
-  type Workloads,
+  unrecordedVersion,
 } from "./preflight";
 import { warnOfBrokenRules } from "./production-rules";
 
@@ -115,8 +116,12 @@ function transformations(
   checked: Promise<Cluster | undefined>,
   declared: Promise<Declared>,
 ): pulumi.ResourceTransformation[] {
+  const objects = objectsOf(target, checked);
   return [
-    refuseImpossibleChanges(() => checked.then((cluster) => (cluster ? fixedVolumes(cluster) : {}))),
+    refuseImpossibleChanges(
+      () => checked.then((cluster) => (cluster ? fixedVolumes(cluster) : {})),
+      async (object) => unrecordedVersion(object, await objects),
+    ),
     awaitRollouts(
       async () => (await target).flags ?? [],
       async () => (await checked)?.workloads ?? [],
@@ -126,7 +131,7 @@ function transformations(
     placePods(settings, priorityClassName),
     ...(settings.footprint === "base" ? [warnOfBrokenRules] : []),
     rerunSupersededJobs(jobsOf(checked)),
-    reapplyUnrecordedChanges(workloadsOf(target, checked)),
+    reapplyUnrecordedChanges(objects),
   ];
 }
 
@@ -137,11 +142,11 @@ const jobsOf = (checked: Promise<Cluster | undefined>): Promise<KubeObject[]> =>
     () => [],
   );
 
-const workloadsOf = (target: Promise<Target>, checked: Promise<Cluster | undefined>): Promise<Workloads> =>
+const objectsOf = (target: Promise<Target>, checked: Promise<Cluster | undefined>): Promise<Objects> =>
   Promise.all([target, checked]).then(
     ([{ recorded = [] }, cluster]) => ({
       recorded,
-      live: [...(cluster?.workloads ?? []), ...(cluster?.daemonSets ?? [])],
+      live: [cluster?.workloads, cluster?.daemonSets, cluster?.servers].flatMap((some) => some ?? []),
     }),
     () => ({ recorded: [], live: [] }),
   );

@@ -4,7 +4,7 @@ import { UserError } from "../../lib/error";
 import { kubectlWith, NoCluster } from "../../lib/kubectl";
 import type { KubeObject } from "../chart/object";
 import { callerProvider, createDefaultProvider, expandHome, flagsOf } from "./connection";
-import { type Binding, type Deployed, deployedIn, readResources, workloadsIn } from "./deployed";
+import { type Binding, type Deployed, deployedIn, objectsIn, readResources } from "./deployed";
 import { type Identity, isOtherCluster, moveCommand, otherClusterError, readIdentity } from "./identity";
 
 /** The cluster that this run works on, once it is known to be the stack's. */
@@ -16,7 +16,7 @@ export interface Target {
   binding: Binding;
   /** While the cloud moves: the UID that its namespace has in the previous cluster. */
   previousNamespace?: string;
-  /** The workloads in the stack's state. */
+  /** The cloud's objects in the stack's state. */
   recorded?: KubeObject[];
 }
 
@@ -48,7 +48,7 @@ async function findTarget(
   const provider = passed && (await urnOf(passed));
   const [resources, live] = await Promise.all([readResources(), flags && identityOrReason(flags)]);
   const deployed = deployedIn(resources, name);
-  const recorded = workloadsIn(resources);
+  const recorded = objectsIn(resources);
   if (deployed?.namespace !== undefined) checkProvider(deployed, provider, opts);
   if (live === undefined || live instanceof NoCluster) {
     if (live && deployed && !pulumi.runtime.isDryRun()) throw live;

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { isWorkloadType, type KubeObject } from "../chart/object";
+import type { KubeObject } from "../chart/object";
 import { defaultProviderName } from "./connection";
 
 export const cloudType = "genestack:index:Cloud";
@@ -36,10 +36,11 @@ export async function readResources(): Promise<Record<string, StoredResource>> {
   return outputs;
 }
 
-export const workloadsIn = (resources: Record<string, StoredResource>): KubeObject[] =>
-  Object.values(resources).flatMap(({ type, outputs }) =>
-    isWorkloadType(type) && outputs?.metadata ? [outputs as KubeObject] : [],
-  );
+/** The cloud's Kubernetes objects, without those of the program around it. */
+export const objectsIn = (resources: Record<string, StoredResource>): KubeObject[] =>
+  Object.entries(resources)
+    .filter(([urn, { type }]) => urn.includes(cloudType) && type.startsWith("kubernetes:"))
+    .flatMap(([, { outputs }]) => (outputs?.metadata ? [outputs as KubeObject] : []));
 
 /**
  * Undefined where the stack has no such cloud.

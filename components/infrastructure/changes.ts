@@ -170,14 +170,18 @@ const kindOf = (object: { apiVersion: string; kind: string }) => `${groupOf(obje
  * last, so that no cluster is needed. Once per program, on the component that all objects are children of.
  *
  * @param fixedVolumes of the cluster, where there is one
+ * @param unrecorded the version of an object that a killed update applied, which the state lacks
  */
 export function refuseImpossibleChanges(
   fixedVolumes: () => Promise<FixedVolumes>,
+  unrecorded: (object: KubeObject) => Promise<KubeObject | undefined> = async () => undefined,
 ): pulumi.ResourceTransformation {
   const hook = new pulumi.ResourceHook(
     "what-cannot-change",
-    async ({ oldInputs, newInputs }) =>
-      checkChange(oldInputs as KubeObject, newInputs as KubeObject, await fixedVolumes()),
+    async ({ oldInputs, newInputs }) => {
+      const recorded = oldInputs as KubeObject;
+      checkChange((await unrecorded(recorded)) ?? recorded, newInputs as KubeObject, await fixedVolumes());
+    },
     { onDryRun: true },
   );
   return ({ type, props, opts }) => {

@@ -54,6 +54,8 @@ export interface Cluster {
   daemonSets?: KubeObject[];
   /** Deployments and StatefulSets in all namespaces of the cloud. */
   workloads?: KubeObject[];
+  /** MariaDBs and RabbitmqClusters. */
+  servers?: KubeObject[];
   /** All Jobs of the cloud. */
   jobs?: KubeObject[];
   ovnReplicas?: OvnReplica[];
@@ -80,6 +82,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     domains,
     daemonSets,
     workloads,
+    servers,
     kubeOvnControllers,
     volumes,
     storageClasses,
@@ -106,6 +109,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
         items(kubectl, "deployments,statefulsets", `--namespace=${name}`, "--show-managed-fields"),
       ),
     ),
+    readServers(kubectl, apis),
     apis.includes("kubeovn.io")
       ? items(
           kubectl,
@@ -164,6 +168,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     migrations: migrationsOf(jobs.filter(isMigration)),
     daemonSets: daemonSets.filter(({ metadata }) => metadata.namespace === "openstack"),
     workloads: workloads.flat(),
+    servers,
     jobs,
     ceph: [
       ...(await keyringFindings(settings, kubectl)),
@@ -180,6 +185,16 @@ const certManager = "app.kubernetes.io/name=cert-manager,app.kubernetes.io/compo
 
 const groupsIn = (answer: unknown) =>
   (answer as { groups: { name: string }[] }).groups.map(({ name }) => name);
+
+async function readServers(kubectl: Kubectl, apis: string[]): Promise<KubeObject[]> {
+  const kinds = Object.entries({ "k8s.mariadb.com": "mariadbs", "rabbitmq.com": "rabbitmqclusters" });
+  const lists = kinds
+    .filter(([group]) => apis.includes(group))
+    .map(([group, plural]) =>
+      customItems(kubectl, `${plural}.${group}`, "--namespace=openstack", "--show-managed-fields"),
+    );
+  return (await Promise.all(lists)).flat();
+}
 
 async function readPrometheusOperator(kubectl: Kubectl): Promise<Cluster["prometheusOperator"]> {
   const found = await kubectl(

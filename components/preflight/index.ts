@@ -17,7 +17,7 @@ import { awaitRunningJobs } from "./running-jobs";
 export type { Cluster } from "./cluster";
 export { fixedVolumes } from "./storage";
 export { rerunSupersededJobs } from "./superseded-jobs";
-export { reapplyUnrecordedChanges, type Workloads } from "./unrecorded-changes";
+export { type Objects, reapplyUnrecordedChanges, unrecordedVersion } from "./unrecorded-changes";
 export type { Finding } from "./finding";
 
 const plainTextWarning =

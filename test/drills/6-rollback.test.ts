@@ -120,13 +120,42 @@ test("A rollback takes back the rollouts of a killed upgrade, and deletes its ne
   await assertNoChanges();
 });
 
+const recoverAsDocumented = () =>
+  follow(blockWith("docs/operations.md", "pulumi cancel").replaceAll("--stack base", "--stack aio"));
+
 test("The manual's commands revert an update that was killed during a rollout", async () => {
   const before = readFileSync(stackFile);
   await killUpdate({ placement: { patches: [unschedulable("placement-api")] } }, () => untilStuck(1));
   writeFileSync(stackFile, before);
 
-  await follow(blockWith("docs/operations.md", "pulumi cancel").replaceAll("--stack base", "--stack aio"));
+  await recoverAsDocumented();
 
   assert.deepEqual(await stuckWorkloads(), []);
+  await assertNoChanges();
+});
+
+const patchMariaDb = (annotations: object, spec = {}) => ({
+  database: { patches: [{ target: { kind: "MariaDB" }, patch: { metadata: { annotations }, spec } }] },
+});
+
+test("A killed upgrade of MariaDB is reverted only if the downgrade is allowed", async () => {
+  const image = async () => (await kubectlJson("get", "mariadb/database", "-n", namespace)).spec.image;
+  const [before, released] = [readFileSync(stackFile), await image()];
+  const missing = released.replace(/:[^:]+$/, ":99.0");
+  // Keeps Pulumi waiting, even if it reads the status from before the change.
+  const never = { "pulumi.com/waitFor": "condition=Never" };
+  await killUpdate(patchMariaDb(never, { image: missing }), () =>
+    eventually("the new image", 600, async () => (await image()) === missing),
+  );
+  writeFileSync(stackFile, before);
+
+  await assert.rejects(recoverAsDocumented(), /cannot downgrade from 99\.0/);
+  assert.equal(await image(), missing);
+
+  configure(patchMariaDb({ "genestack.io/allow-downgrade": "true" }));
+  await recoverAsDocumented();
+
+  assert.equal(await image(), released);
+  await eventually("the APIs", 300, () => openstack("network", "list"));
   await assertNoChanges();
 });

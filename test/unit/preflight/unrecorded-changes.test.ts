@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as pulumi from "@pulumi/pulumi";
-import { reapplyUnrecordedChanges } from "../../../components/preflight/unrecorded-changes";
+import {
+  reapplyUnrecordedChanges,
+  unrecordedVersion,
+} from "../../../components/preflight/unrecorded-changes";
 
 const key = "genestack.io/reapplied-after";
 const labels = { "app.kubernetes.io/name": "nova" };
@@ -46,6 +49,12 @@ test("Changes by others, changes of metadata alone, and new workloads get no lab
   for (const live of [stored(2, { [manager]: 1, "kubectl-rollout": 2 }), stored(1, { [manager]: 2 })])
     assert.equal(await markerOf(recorded, live), undefined);
   assert.equal(await markerOf(undefined, recorded), undefined);
+});
+
+test("The guards get the cluster's version of such an object, and of no other", () => {
+  const [changed, scaled] = [stored(2, { [manager]: 2 }), stored(2, { [manager]: 1, autoscaler: 2 })];
+  assert.equal(unrecordedVersion(wanted, { recorded: [recorded], live: [changed] }), changed);
+  assert.equal(unrecordedVersion(wanted, { recorded: [recorded], live: [scaled] }), undefined);
 });
 
 test("Labels that are an Output are left alone", () => {
