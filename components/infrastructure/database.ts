@@ -6,6 +6,7 @@ import {
   checkDatabase,
   type DatabaseArgs,
   databaseObjects,
+  databasePatches,
   mariadbPort,
   maxConnectionsOf,
   podLabels,
@@ -51,7 +52,7 @@ export class Database extends pulumi.ComponentResource {
     this.log = args.log ?? false;
     this.trust = `${name}-ca-bundle`;
     this.rootSecret = rootSecretOf(name);
-    const { resource, object } = registerPatched(name, databaseObjects(name, args), args.patches, {
+    const { resource, object } = registerPatched(name, databaseObjects(name, args), databasePatches(args), {
       parent: this,
     });
     this.server = resource;

@@ -111,10 +111,24 @@ function server(name: string, args: DatabaseArgs): KubeObject {
       // servers start again: docs/database.md says how to choose the time.
       tls: { enabled: true },
       ...(args.priorityClassName ? { priorityClassName: args.priorityClassName } : {}),
-      ...(args.replicas > 1 ? { ...galera, topologySpreadConstraints: [overZones(podLabels(name))] } : {}),
+      ...(args.replicas > 1
+        ? { ...galera, topologySpreadConstraints: [overZones(podLabels(name))] }
+        : standalone),
     },
   };
 }
+
+/** The operator's own strategy replaces pods only while all are ready, so it never reverts a change that broke one (25.10). */
+const standalone = { updateStrategy: { type: "RollingUpdate" } };
+
+/** In existing clouds, the operator owns that field. It follows the user's patches, which may replace all annotations. */
+const forceStrategy: Patch = {
+  target: { kind: "MariaDB" },
+  patch: { metadata: { annotations: { "pulumi.com/patchForce": "true" } } },
+};
+
+export const databasePatches = ({ patches = [], replicas }: DatabaseArgs): Patch[] =>
+  replicas > 1 ? patches : [...patches, forceStrategy];
 
 /**
  * What several servers have beyond a single one. With Galera each of them has a write before it is acknowledged; those

@@ -4,6 +4,7 @@ kind: MariaDB
 metadata:
   annotations:
     pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/patchForce: "true"
     pulumi.com/waitFor: condition=Ready
   labels:
     app.kubernetes.io/component: database
@@ -68,6 +69,8 @@ spec:
     waitForVolumeResize: true
   tls:
     enabled: true
+  updateStrategy:
+    type: RollingUpdate
 ---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy database-networkpolicy
 apiVersion: networking.k8s.io/v1

@@ -242,3 +242,11 @@ test("a database knows how many connections it takes, whoever has said so last",
     151,
   );
 });
+
+test("A single node's update strategy is forced, even if a patch replaces the annotations", async () => {
+  const patch = [{ op: "add" as const, path: "/metadata/annotations", value: { team: "storage" } }];
+  const { spec, metadata } = await server({ patches: [{ target: { kind: "MariaDB" }, patch }] });
+  assert.equal(spec.updateStrategy.type, "RollingUpdate");
+  assert.equal(metadata.annotations["pulumi.com/patchForce"], "true");
+  assert.equal(metadata.annotations.team, "storage");
+});
