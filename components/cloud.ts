@@ -124,7 +124,7 @@ function transformations(
     ),
     awaitRollouts(
       async () => (await target).flags ?? [],
-      async () => (await checked)?.workloads ?? [],
+      async () => (await objects).live,
     ),
     handOverNodes(target, checked, declared),
     pullImages(settings),

@@ -1,4 +1,5 @@
 import { execFile } from "node:child_process";
+import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import { messageOf, UserError } from "../../lib/error";
@@ -6,19 +7,23 @@ import { withContext } from "../../lib/kube-context";
 import { kubectlWith } from "../../lib/kubectl";
 import { failUpdate } from "./fail-update";
 import type { KubeObject } from "./object";
-import { timeouts, WAIT_FOR } from "./wait";
+import { isServerType, statefulSetOf } from "./servers";
+import { timeouts, WAIT_FOR, waitFor } from "./wait";
 
 const execute = promisify(execFile);
 
 const awaitedTypes = ["kubernetes:apps/v1:Deployment", "kubernetes:apps/v1:StatefulSet"];
 
+/** MariaDB's status names no generation, so its operator gets this long to start a rollout. */
+const operatorSeconds = 30;
+
 /**
  * Makes Pulumi wait for rollouts. Right after a change, its provider can accept the status of the previous generation, whose pods
- * are all ready: for Deployments still in 4.32, for StatefulSets before 4.26. Contract migrations would then run under old pods.
- * Once per program, on the component that all objects are children of.
+ * are all ready: for Deployments and custom resources still in 4.32, for StatefulSets before 4.26. Contract migrations would then
+ * run under old pods, and any migration while MariaDB restarts. Once per program, on the component that all objects are children of.
  *
  * @param flags select kubectl's cluster. Default: the current context of KUBECONFIG.
- * @param existing the cluster's workloads before the update, whose unfinished rollouts are awaited too
+ * @param existing the cluster's workloads and servers before the update, whose unfinished rollouts are awaited too
  */
 export function awaitRollouts(
   flags: () => Promise<string[]> = async () => [],
@@ -32,9 +37,12 @@ export function awaitRollouts(
     await awaitRollout(workload, timeout, await flags());
   };
   const waitIfRolling = async (urn: string, key: string): Promise<void> => {
-    const unfinished = (await existing()).find((one) => keyOf(one) === key && isRolling(one));
+    const all = await existing();
+    const unfinished = all.find((one) => keyOf(one) === key && isRolling(podOwnerOf(one, all)));
     const workload = updated.get(urn) ?? unfinished;
-    if (workload && isAwaited(workload)) await wait({ ...workload, status: unfinished?.status });
+    if (!workload || !isAwaited(workload)) return;
+    if (updated.has(urn) && workload.kind === "MariaDB") await sleep(operatorSeconds * 1000);
+    await wait({ ...workload, status: unfinished?.status });
   };
   // It must not wait. During an after hook, the engine holds a lock that each checkpoint needs, so no other step can start or end
   // (UpdateStep.Apply and SerializeResource, in 3.277).
@@ -51,7 +59,7 @@ export function awaitRollouts(
       const beforeCreate = [...(opts.hooks?.beforeCreate ?? []), guard];
       return { props, opts: { ...opts, hooks: { ...opts.hooks, beforeCreate } } };
     }
-    if (!awaitedTypes.includes(type)) return undefined;
+    if (!awaitedTypes.includes(type) && !isServerType(type)) return undefined;
     const key = keyOf(props);
     updateTimeouts.set(key, opts.customTimeouts?.update);
     if (!pulumi.runtime.isDryRun()) delayDependents(resource, (urn) => waitIfRolling(urn, key));
@@ -77,9 +85,19 @@ function delayDependents(resource: pulumi.Resource, until: (urn: string) => Prom
   });
 }
 
+/** A server's StatefulSet, or the workload itself. */
+function podOwnerOf(object: KubeObject, all: KubeObject[]): KubeObject {
+  const name = statefulSetOf(object);
+  const key = name && keyOf({ kind: "StatefulSet", metadata: { ...object.metadata, name } });
+  return all.find((one) => keyOf(one) === key) ?? object;
+}
+
 /** Unlike `kubectl rollout status`, this ignores pods that became unready after their rollout, as on a lost node. */
 function isRolling(workload: KubeObject): boolean {
-  const { kind, status = {} } = workload;
+  const { kind, spec, status = {} } = workload;
+  // Kubernetes does not advance currentRevision with this strategy, which Galera's StatefulSet has.
+  if (spec.updateStrategy?.type === "OnDelete")
+    return status.updatedReplicas > 0 && status.updatedReplicas < spec.replicas;
   if (kind === "StatefulSet") return status.currentRevision !== status.updateRevision;
   const progress = progressOf(workload);
   return progress !== undefined && progress !== "NewReplicaSetAvailable";
@@ -105,15 +123,23 @@ async function deploymentsOf({ metadata }: KubeObject, flags: string[]): Promise
 }
 
 /** False if the pods are replaced by hand, or if an annotation overrides the provider's wait. */
-function isAwaited({ metadata: { annotations = {} }, spec }: KubeObject): boolean {
-  const isManual = spec.paused || spec.updateStrategy?.type === "OnDelete";
-  return !isManual && annotations["pulumi.com/skipAwait"] !== "true" && !annotations[WAIT_FOR];
+function isAwaited(workload: KubeObject): boolean {
+  const { annotations = {} } = workload.metadata;
+  const isManual = workload.spec.paused || workload.spec.updateStrategy?.type === "OnDelete";
+  const hasOwnWait = Boolean(annotations[WAIT_FOR]) && annotations[WAIT_FOR] !== waitFor(workload);
+  return !isManual && annotations["pulumi.com/skipAwait"] !== "true" && !hasOwnWait;
 }
 
 async function awaitRollout(workload: KubeObject, timeout: string, flags: string[]): Promise<void> {
-  const name = `${workload.kind.toLowerCase()}/${workload.metadata.name}`;
-  const target = [name, `--namespace=${workload.metadata.namespace}`];
-  const status = ["rollout", "status", ...target];
+  const { kind, metadata } = workload;
+  const name =
+    kind === "RabbitmqCluster"
+      ? `statefulset/${statefulSetOf(workload)}`
+      : `${kind.toLowerCase()}/${metadata.name}`;
+  const target = [name, `--namespace=${metadata.namespace}`];
+  // `rollout status` does not support Galera's strategy.
+  const status =
+    kind === "MariaDB" ? ["wait", ...target, "--for=condition=Ready"] : ["rollout", "status", ...target];
   const kubectl = async (...args: string[]): Promise<unknown> =>
     execute("kubectl", [...(await withContext(flags)), ...args, `--timeout=${timeout}`]);
   // Pulumi already shows the workload as updated. An ephemeral message stays out of the summary.
@@ -122,6 +148,8 @@ async function awaitRollout(workload: KubeObject, timeout: string, flags: string
     // `rollout status` would fail at once, and end the update before it has applied what these pods lack.
     if (progressOf(workload) === "ProgressDeadlineExceeded")
       await kubectl("wait", ...target, "--for=condition=Progressing");
+    // Ready also holds while the update of its pods is still pending.
+    if (kind === "MariaDB") await kubectl("wait", ...target, "--for=condition=Updated");
     await kubectl(...status);
   } catch (error) {
     throw new UserError(`the rollout of ${name} did not finish`, {

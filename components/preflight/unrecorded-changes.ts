@@ -1,13 +1,9 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { identity, isWorkloadType, type KubeObject } from "../chart/object";
+import { isServerType } from "../chart/servers";
 
 /** The label's value is the time of the unrecorded change that an update has overwritten. */
 const REAPPLIED_AFTER = "genestack.io/reapplied-after";
-
-const serverTypes = [
-  "kubernetes:k8s.mariadb.com/v1alpha1:MariaDB",
-  "kubernetes:rabbitmq.com/v1beta1:RabbitmqCluster",
-];
 
 /** The cloud's workloads and servers. */
 export interface Objects {
@@ -24,7 +20,7 @@ export interface Objects {
 export function reapplyUnrecordedChanges(objects: Promise<Objects>): pulumi.ResourceTransformation {
   return ({ type, props, opts }) => {
     const object = props as KubeObject;
-    if (!(isWorkloadType(type) || serverTypes.includes(type)) || !hasPlainLabels(object)) return undefined;
+    if (!(isWorkloadType(type) || isServerType(type)) || !hasPlainLabels(object)) return undefined;
     const marker = objects.then((all) => markerOf(object, all));
     const labels = { ...object.metadata.labels, [REAPPLIED_AFTER]: marker };
     return { props: { ...props, metadata: { ...object.metadata, labels } }, opts };

@@ -142,7 +142,7 @@ test("A killed upgrade of MariaDB is reverted only if the downgrade is allowed",
   const image = async () => (await kubectlJson("get", "mariadb/database", "-n", namespace)).spec.image;
   const [before, released] = [readFileSync(stackFile), await image()];
   const missing = released.replace(/:[^:]+$/, ":99.0");
-  // Keeps Pulumi waiting, even if it reads the status from before the change.
+  // Keeps the provider waiting, so that the state lacks the change.
   const never = { "pulumi.com/waitFor": "condition=Never" };
   await killUpdate(patchMariaDb(never, { image: missing }), () =>
     eventually("the new image", 600, async () => (await image()) === missing),

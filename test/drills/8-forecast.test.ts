@@ -84,7 +84,6 @@ for (const [title, change, affected] of changes)
     const start = Date.now();
 
     await up(settings);
-    // Operators replace their servers after the update has ended.
     await eventually(
       "pods are new and ready",
       290,

@@ -4,10 +4,11 @@ import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { setImmediate } from "node:timers/promises";
+import timers, { setImmediate } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import * as mocks from "@pulumi/pulumi/runtime/mocks";
 import { awaitRollouts } from "../../../components/chart";
+import { waitFor } from "../../../components/chart/wait";
 import { deferred } from "../../../lib/deferred";
 
 const { PATH } = process.env;
@@ -50,7 +51,7 @@ async function register(props: any, isChanged: boolean, opts = {}) {
   const urn = randomUUID();
   const step = deferred<string>();
   const resource = { urn: { apply: (callback: any) => step.promise.then(callback) } };
-  const given: any = { resource, type: `kubernetes:apps/v1:${props.kind}`, props, opts };
+  const given: any = { resource, type: `kubernetes:${props.apiVersion}:${props.kind}`, props, opts };
   const hooks: any[] = transform(given)?.opts.hooks?.afterUpdate ?? [];
   if (isChanged) for (const hook of hooks) await hook.callback({ urn, newInputs: props });
   await setImmediate();
@@ -123,3 +124,41 @@ test("A rollout that fails is named, with its cause and the fix", () =>
     update("Deployment", {}, { name: "stuck" }),
     /deployment\/stuck did not finish: timed out\n.*fix: .*kubectl rollout status deployment\/stuck/,
   ));
+
+function server(apiVersion, kind, annotations = {}) {
+  const metadata = { annotations: { "pulumi.com/waitFor": waitFor({ apiVersion, kind }), ...annotations } };
+  return { ...workload(kind, {}, metadata), apiVersion };
+}
+const mariadb = (annotations = {}) => server("k8s.mariadb.com/v1alpha1", "MariaDB", annotations);
+const rabbitmq = server("rabbitmq.com/v1beta1", "RabbitmqCluster");
+
+test("An update waits for a server's rollout, after a pause for mariadb-operator", async (context) => {
+  const sleep = context.mock.method(timers, "setTimeout", async () => assert.ok(!existsSync(asked)));
+  assert.deepEqual((await register(mariadb(), true))!.split("\n"), [
+    "wait mariadb/it --namespace=ns --for=condition=Updated --timeout=20m",
+    "wait mariadb/it --namespace=ns --for=condition=Ready --timeout=20m",
+  ]);
+  assert.equal(
+    await register(rabbitmq, true),
+    "rollout status statefulset/it-server --namespace=ns --timeout=15m",
+  );
+  assert.equal(await register(mariadb({ "pulumi.com/waitFor": "condition=A" }), true), undefined);
+  assert.equal(sleep.mock.callCount(), 1);
+});
+
+test("An unchanged server is awaited only while its pods have different revisions", async () => {
+  const waits = async (server, name, spec, status) => {
+    existing = [server, { ...workload("StatefulSet", spec, { name }), status }];
+    return (await register(server, false)) !== undefined;
+  };
+  const galera = { replicas: 3, updateStrategy: { type: "OnDelete" } };
+  const revisions = { currentRevision: "a", updateRevision: "b" };
+  assert.equal(await waits(mariadb(), "it", galera, { ...revisions, updatedReplicas: 1 }), true);
+  // The operator has finished, or does not start because a node is down.
+  for (const updatedReplicas of [3, undefined])
+    assert.equal(await waits(mariadb(), "it", galera, { ...revisions, updatedReplicas }), false);
+  assert.equal(await waits(mariadb(), "it", {}, revisions), true);
+  assert.equal(await waits(mariadb({ "pulumi.com/skipAwait": "true" }), "it", {}, revisions), false);
+  assert.equal(await waits(rabbitmq, "it-server", {}, revisions), true);
+  assert.equal(await waits(rabbitmq, "it", {}, revisions), false);
+});
