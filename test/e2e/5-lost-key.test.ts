@@ -1,11 +1,11 @@
 // @spoils
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { kubectl, namespace, pulumi, secret, up } from "../support/cloud";
+import { eventually, kubectl, namespace, pulumi, secret, up } from "../support/cloud";
 import { blockWith, follow } from "../support/manual";
 import { genestack, skipCheckpoints, storeSecret, takeBackup } from "../support/operator";
 
-/* The deletion of a Secret with encryption keys, and the commands of docs/backups.md. */
+/* The deletion of a Secret that the state cannot recreate, and the manual's commands for it. */
 
 skipCheckpoints();
 
@@ -44,4 +44,19 @@ test("Heat gets a new key once its engine and Jobs are deleted", async () => {
   assert.deepEqual(Object.keys(current), Object.keys(old));
   assert.notDeepEqual(current, old);
   await kubectl("wait", "-n", namespace, "--for=condition=Ready", "pod/heat-engine-0");
+});
+
+test("MariaDB's root password is recovered from its pod, which can then restart", async () => {
+  const old = await secret("database-root");
+  await kubectl("delete", "secret", "-n", namespace, "database-root");
+  await kubectl("annotate", "-n", namespace, "mariadb/database", `reconcile=${Date.now()}`);
+  assert.notDeepEqual(await eventually("a generated password", 60, () => secret("database-root")), old);
+
+  await follow(blockWith("docs/database.md", "--from-file=password"));
+
+  assert.deepEqual(await secret("database-root"), old);
+  await kubectl("delete", "pod", "-n", namespace, "database-0");
+  await eventually("a ready pod", 180, () =>
+    kubectl("wait", "-n", namespace, "--for=condition=Ready", "pod/database-0"),
+  );
 });
