@@ -2,6 +2,9 @@ import { runKubectl } from "../../lib/kube-context";
 import { noPrompt } from "../kubectl";
 import { findTarget, type Target } from "./target";
 
+/** A pending create stays in the state indefinitely, so the name may since have gone to one of the site's workloads. */
+const ours = "--selector=app.kubernetes.io/part-of=genestack";
+
 /**
  * Pulumi does not delete what a killed update was creating, so the workers of a newer release would outlive its rollback. Call it
  * after an update has succeeded, which has adopted those that the settings still declare.
@@ -10,8 +13,10 @@ export async function deleteAbandonedWorkloads({ stack, state: before }: Target)
   if (!before?.abandoned.length) return;
   const { state } = await findTarget(stack);
   for (const { kind, metadata } of state?.abandoned ?? []) {
-    const object = [kind, metadata.name, `--namespace=${metadata.namespace}`];
-    const deleted = await runKubectl(["delete", ...object, "--ignore-not-found", noPrompt], { timeout: 60 });
-    if (deleted) console.error(`Deleted the ${kind} ${metadata.name}, which a killed update had created.`);
+    const { name, namespace } = metadata;
+    const object = [kind, `--field-selector=metadata.name=${name}`, `--namespace=${namespace}`, ours];
+    const deleted = await runKubectl(["delete", ...object, "--output=name", noPrompt], { timeout: 60 });
+    if (deleted.includes(`/${name}`))
+      console.error(`Deleted the ${kind} ${name}, which a killed update had created.`);
   }
 }

@@ -173,8 +173,8 @@ test("A rollback deletes the workloads that a killed update was creating, unless
 
   give("up", "cp next-state state");
   await run("rollback", "1", "--yes");
-  assert.deepEqual(calls().match(/^kubectl delete (Deployment|Secret) \S+ \S+/gm), [
-    "kubectl delete Deployment neutron-periodic --namespace=openstack",
+  assert.deepEqual(calls().match(/^kubectl delete (Deployment|Secret)( \S+){3}/gm), [
+    "kubectl delete Deployment --field-selector=metadata.name=neutron-periodic --namespace=openstack --selector=app.kubernetes.io/part-of=genestack",
   ]);
 });
 
