@@ -1,4 +1,5 @@
 import type { KubeObject } from "./object";
+import { typeToken } from "./register";
 
 /** Custom resources whose operators run a StatefulSet, by Pulumi type, each with the suffix of that StatefulSet's name. */
 const suffixes: Record<string, string> = {
@@ -9,7 +10,7 @@ const suffixes: Record<string, string> = {
 export const isServerType = (type: string): boolean => type in suffixes;
 
 /** The name of a server's StatefulSet. Undefined for other objects. */
-export function statefulSetOf({ apiVersion, kind, metadata }: KubeObject): string | undefined {
-  const suffix = suffixes[`kubernetes:${apiVersion}:${kind}`];
-  return suffix === undefined ? undefined : `${metadata.name}${suffix}`;
+export function statefulSetOf(object: KubeObject): string | undefined {
+  const suffix = suffixes[typeToken(object)];
+  return suffix === undefined ? undefined : `${object.metadata.name}${suffix}`;
 }
