@@ -1,3 +1,4 @@
+import { volumeKeySecret } from "../components/backup/target";
 import { definitions } from "../components/openstack/definitions";
 import type { ServiceDefinition } from "../components/service/definition";
 import type { Spec } from "./footprints";
@@ -17,3 +18,9 @@ export function keySecrets(spec: Spec): string[] {
     ...installedServices(spec.settings).flatMap(({ backup }) => backup?.optionalKeys?.(spec) ?? []),
   ];
 }
+
+/** The other Secrets that Jobs fill, which no backup has. */
+export const disposableSecrets = (settings: Settings): string[] => [
+  ...installedServices(settings).flatMap(({ backup }) => backup?.disposable ?? []),
+  ...(settings.backup.target?.type === "s3" ? [] : [volumeKeySecret]),
+];

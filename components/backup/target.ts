@@ -26,10 +26,12 @@ export interface EncryptionKey {
   made: boolean;
 }
 
+export const volumeKeySecret = "backup-key";
+
 export const encryptionKeyOf = (target: BackupTarget): EncryptionKey =>
   target.type === "s3"
     ? { secret: target.secret, key: "encryptionKey", made: false }
-    : { secret: "backup-key", key: "key", made: true };
+    : { secret: volumeKeySecret, key: "key", made: true };
 
 /** Whether changes are saved as they come: a volume of the cluster would be lost with what it is to replace. */
 export const hasLog = ({ type }: BackupTarget): boolean => type === "s3";

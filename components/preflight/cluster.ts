@@ -58,12 +58,16 @@ export interface Cluster {
   servers?: KubeObject[];
   /** All Jobs of the cloud. */
   jobs?: KubeObject[];
+  /** The Roles of the cloud's pods, each named after its ServiceAccount. */
+  roles?: KubeObject[];
   ovnReplicas?: OvnReplica[];
   /** Problems with `genestack:ceph`. They are found while reading, so that no keyring is kept. */
   ceph?: Finding[];
   /** Whether we may make definitions and roles, as only an administrator of the cluster may. */
   mayManage: boolean;
 }
+
+const ours = ["--namespace=openstack", "--selector=app.kubernetes.io/part-of=genestack"];
 
 /**
  * Reads the current cluster with kubectl, which knows every way to log in to one; certificates and keys where the settings ask
@@ -97,6 +101,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     pending,
     secrets,
     jobs,
+    podRoles,
     ovnReplicas,
     prometheusOperator,
     may,
@@ -140,7 +145,8 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     gateway ? readCertificates(kubectl) : {},
     apis.includes("cert-manager.io") ? readPending(kubectl) : {},
     readSecrets(settings, kubectl),
-    items(kubectl, "jobs", "--namespace=openstack", "--selector=app.kubernetes.io/part-of=genestack"),
+    items(kubectl, "jobs", ...ours),
+    items(kubectl, "roles", ...ours),
     readOvnReplicas(kubectl),
     monitoring.enabled && apis.includes("monitoring.coreos.com")
       ? readPrometheusOperator(kubectl)
@@ -170,6 +176,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     workloads: workloads.flat(),
     servers,
     jobs,
+    roles: podRoles,
     ceph: [
       ...(await keyringFindings(settings, kubectl)),
       ...(await instanceDiskFindings(settings, daemonSets, kubectl)),
@@ -206,7 +213,6 @@ async function readPrometheusOperator(kubectl: Kubectl): Promise<Cluster["promet
 }
 
 async function readServedSecrets(kubectl: Kubectl): Promise<string[]> {
-  const ours = ["--namespace=openstack", "--selector=app.kubernetes.io/part-of=genestack"];
   const gateways = await customItems(kubectl, "gateways.gateway.networking.k8s.io", ...ours);
   const listeners: { tls?: { certificateRefs?: { name: string }[] } }[] = gateways.flatMap(
     ({ spec }) => spec.listeners,

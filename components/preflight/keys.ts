@@ -4,7 +4,7 @@ import { type Restore, restoreName, restoreOf } from "../backup/restore";
 import { type KubeObject, podSpec } from "../chart/object";
 import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
-import { secretReferences } from "./secret-references";
+import { readersOf } from "./secret-references";
 import { componentOf, serviceOfJob } from "./tables";
 
 /**
@@ -18,9 +18,7 @@ export function checkKeys(
   const restore = pendingRestore(spec, jobs);
   return keySecrets(spec).flatMap((name): Finding[] => {
     const keys = secrets.get(name);
-    const readers = workloads.filter((workload) =>
-      secretReferences(podSpec(workload)).some(({ secret }) => secret === name),
-    );
+    const readers = readersOf(name, workloads);
     if (keys?.size || !readers[0]) return [];
     // A restore fills the Secret, but has no permission to create it.
     if (keys && restoreOf(restore, serviceOfJob(readers[0]))) return [];

@@ -4,6 +4,7 @@ import { checkBackups } from "./backups";
 import type { Cluster } from "./cluster";
 import { checkControllers } from "./controllers";
 import { checkDomain } from "./domain";
+import { checkFilledSecrets } from "./filled-secrets";
 import type { Finding } from "./finding";
 import { checkWays } from "./gateway";
 import { imageFindings } from "./images";
@@ -38,6 +39,7 @@ export async function findingsOn(
     ...checkBackups(cluster, settings),
     ...checkSecrets(cluster, chosen, rendered),
     ...checkKeys(cluster, chosen),
+    ...checkFilledSecrets(cluster, chosen),
     ...(cluster.ceph ?? []),
     ...checkTables(cluster.migrations, settings),
     ...checkUpgradePaths(cluster.migrations, settings),

@@ -1,3 +1,5 @@
+import { type KubeObject, podSpec } from "../chart/object";
+
 export interface SecretReference {
   secret: string;
   /** Empty for the whole Secret. */
@@ -31,3 +33,7 @@ export function secretReferences(value: unknown): SecretReference[] {
   const keys = entries.map((entry) => entry?.key).filter((key) => typeof key === "string");
   return [{ secret, keys }];
 }
+
+/** Those of the objects whose pods need the Secret. */
+export const readersOf = (name: string, objects: KubeObject[]): KubeObject[] =>
+  objects.filter((object) => secretReferences(podSpec(object)).some(({ secret }) => secret === name));

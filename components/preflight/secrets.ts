@@ -1,7 +1,7 @@
 import type { Kubectl } from "../../lib/kubectl";
 import { type Spec, specOf } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
-import { installedServices, keySecrets } from "../../settings/services";
+import { disposableSecrets, installedServices, keySecrets } from "../../settings/services";
 import { objectName } from "../chart/name-settings";
 import { type KubeObject, podSpec } from "../chart/object";
 import type { ServiceDefinition } from "../service/definition";
@@ -15,7 +15,7 @@ type Problem = Omit<Finding, "blocks">;
 /** Key -> why its value is no valid OpenStack option. The values themselves are not kept. */
 type SecretKeys = Map<string, Problem | undefined>;
 
-/** The existing Secrets that the settings and the services' patches name, and those with the services' keys. */
+/** The existing Secrets that the settings and the services' patches name, and those that Jobs fill. */
 export type Secrets = Map<string, SecretKeys>;
 
 export async function readSecrets(settings: Settings, kubectl: Kubectl): Promise<Secrets> {
@@ -25,7 +25,7 @@ export async function readSecrets(settings: Settings, kubectl: Kubectl): Promise
     ...patchNeeds(service, settings),
   ]);
   const named = [...needs, ...(target?.type === "s3" ? [target] : [])].map(({ secret }) => secret);
-  const names = new Set([...named, ...keySecrets(specOf(settings))]);
+  const names = new Set([...named, ...keySecrets(specOf(settings)), ...disposableSecrets(settings)]);
   // No Secret has an invalid name, and a selector could not hold one.
   const valid = [...names].filter((name) => objectName.safeParse(name).success);
   const found = await Promise.all(
