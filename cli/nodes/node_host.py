@@ -1,12 +1,15 @@
 """A node as Nova and Neutron see it."""
 
 from cloud_apis import ApiError, Cloud, Json, quote
+from node_keys import needs_owner
 
 # By this reason, `undrain` tells its own work from an operator's or Masakari's.
 REASON = "genestack node drain"
 TASK = "OS-EXT-STS:task_state"
 HOST = "OS-EXT-SRV-ATTR:host"
 POWERED_OFF = 4
+# The nova-compute of bare metal nodes, which takes no other instances.
+IRONIC_HOST = "nova-compute-ironic-0"
 ENDED = {"completed", "confirmed", "reverted", "cancelled", "done", "error", "failed"}
 
 STEPS = {"ACTIVE": "live-migrate", "PAUSED": "live-migrate", "SHUTOFF": "cold-migrate"}
@@ -17,6 +20,7 @@ FIXES = {
     "SUSPENDED": "resume it",
     "VERIFY_RESIZE": "confirm or revert its resize",
 }
+KEYS_SECTION = "docs/node-maintenance.md#encrypted-volumes-and-vtpms"
 
 
 class Host:
@@ -85,6 +89,12 @@ class Host:
             if one["instance_uuid"] not in needed
         ]
 
+    def _soft_deleted(self) -> list[str]:
+        """Nova lists them only among the deleted instances, but refuses to delete their node's service."""
+        query = {"all_tenants": True, "host": self.name, "deleted": True, "status": "SOFT_DELETED"}
+        servers = self.cloud.compute.list("/servers/detail", "servers", **query)
+        return [server["id"] for server in servers if server["status"] == "SOFT_DELETED"]
+
     def instances(self) -> list[Json]:
         """Those that need the node, each with its next step or with what blocks it."""
         if not self.cloud.has("compute"):
@@ -113,6 +123,9 @@ class Host:
             return {"step": "wait"}
         if status == "VERIFY_RESIZE" and migration and self._is_own(server, migration):
             return {"step": "confirm"}
+        # Unlike a live migration, it would fail after the instance has left the node, and end in ERROR.
+        if STEPS.get(status) == "cold-migrate" and needs_owner(self.cloud, server):
+            return {"blocker": f"its keys are in project {server['tenant_id']}; see {KEYS_SECTION}"}
         return {"step": STEPS[status]} if status in STEPS else {"blocker": FIXES.get(status, "Nova cannot migrate it")}
 
     def _is_own(self, server: Json, migration: Json) -> bool:
@@ -138,7 +151,8 @@ class Host:
             "agents": [agent["binary"] for agent in self._own(agents)],
             "instances": instances,
             "staleMigrations": self._stale_migrations(instances),
-            "hasOtherHypervisor": any(record.get("status") == "enabled" for record in others),
+            "softDeleted": self._soft_deleted() if service else [],
+            "hasOtherHypervisor": any(one.get("status") == "enabled" and one["host"] != IRONIC_HOST for one in others),
             "hasOtherGateway": any(record.get("agent_type") == "OVN Controller Gateway agent" for record in others),
         }
 

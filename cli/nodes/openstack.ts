@@ -19,6 +19,8 @@ export interface Host {
   agents: string[];
   instances: Instance[];
   staleMigrations: { id: string; instance: string; status: string }[];
+  /** IDs of the instances that wait for `reclaim_instance_interval`. */
+  softDeleted: string[];
   hasOtherHypervisor: boolean;
   hasOtherGateway: boolean;
 }
@@ -39,7 +41,7 @@ export async function connect(node: string, timeout: number): Promise<OpenStack>
       replacesEarlier: true,
       image,
       placement,
-      scripts: readScripts(__dirname, ["node.py", "node_host.py", "node_migrations.py"]),
+      scripts: readScripts(__dirname, ["node.py", "node_host.py", "node_keys.py", "node_migrations.py"]),
       input: { authUrl, cas, node, timeout, actions },
       env: [adminPassword],
       gracePeriod: 10,

@@ -78,8 +78,10 @@ export const removePlan: Planner = (node, openstack) => {
           "no label of its own selects the node's agents; drain it, delete its Node, and run this command again",
         ]
       : [];
-  if (node.service) blockers.push(...node.staleMigrations.map(describeStale));
-  return join(instancePlan(node, openstack), networkStays ? {} : gatewayPlan(node), volumePlan(node), {
+  if (node.service)
+    blockers.push(...node.staleMigrations.map(describeStale), ...node.softDeleted.map(describeSoftDeleted));
+  const network = networkStays ? { warnings: [staysNetworkNode] } : gatewayPlan(node);
+  return join(instancePlan(node, openstack), network, volumePlan(node), {
     steps,
     blockers,
     warnings: siteDaemonSets.map(
@@ -90,6 +92,13 @@ export const removePlan: Planner = (node, openstack) => {
 
 const describeStale = ({ id, instance, status }: Host["staleMigrations"][number]): string =>
   `migration ${id} of instance ${instance} is still "${status}" in Nova; see docs/node-maintenance.md#remove-a-node`;
+
+const describeSoftDeleted = (id: string): string =>
+  `instance ${id} (SOFT_DELETED): restore it, or delete it with --force`;
+
+const staysNetworkNode =
+  "the node keeps its gateways and Neutron agents, because the labels that select it must stay; " +
+  "before you power it off, drain it, delete its Node, and run this command again";
 
 const join = (...plans: Partial<Plan>[]): Plan => ({
   steps: plans.flatMap(({ steps = [] }) => steps),

@@ -78,3 +78,52 @@ except node_host.ApiError as error:
     result = str(error)`);
   assert.match(result, /^Nova cannot read its cell database/);
 });
+
+test("Ironic's nova-compute is no destination for instances", { skip }, async () => {
+  const result = await resultOf(`
+def has_other(name):
+    services = [{"host": one, "status": "enabled", "state": "up"} for one in ("compute-7", name)]
+    cloud.compute.get = lambda *_, **__: {"services": services, "migrations": []}
+    return host.state()["hasOtherHypervisor"]
+cloud.compute.list = lambda *_, **__: []
+cloud.network.get = lambda _: {"agents": []}
+result = [has_other("compute-8"), has_other("nova-compute-ironic-0")]`);
+  assert.deepEqual(result, [true, false]);
+});
+
+test("A stopped instance is not migrated if its keys are in another project", { skip }, async () => {
+  const result = await resultOf(`
+records = {
+    "/volumes/plain": {"volume": {"encrypted": False}},
+    "/volumes/luks": {"volume": {"encrypted": True}},
+    "/volumes/tpm": {"volume": {"encrypted": False, "volume_image_metadata": {"hw_tpm_version": "2.0"}}},
+    "/images/plain": {},
+    "/images/tpm": {"hw_tpm_version": "2.0"},
+}
+def get(path):
+    if path not in records:
+        raise node_host.ApiError(404, "not found")
+    return records[path]
+cloud.project_id, cloud.volume.get, cloud.image.get = "admin", get, get
+def instance(id, volume="plain", image="plain", specs={}, project="tenant", status="SHUTOFF"):
+    return server(id) | {
+        "status": status,
+        "tenant_id": project,
+        "image": image and {"id": image},
+        "flavor": {"extra_specs": specs},
+        "os-extended-volumes:volumes_attached": [{"id": volume}],
+    }
+cloud.compute.get = lambda *_, **__: {"migrations": []}
+cloud.compute.list = lambda *_, **__: [
+    instance("plain"),
+    instance("deleted image", image="deleted"),
+    instance("own", volume="luks", project="admin"),
+    instance("running", volume="luks", status="ACTIVE"),
+    instance("encrypted", volume="luks"),
+    instance("vTPM by flavor", specs={"hw:tpm_version": "2.0"}),
+    instance("vTPM by image", image="tpm"),
+    instance("vTPM by boot volume", volume="tpm", image=""),
+]
+result = [one["id"] for one in host.instances() if "blocker" in one]`);
+  assert.deepEqual(result, ["encrypted", "vTPM by flavor", "vTPM by image", "vTPM by boot volume"]);
+});

@@ -17,6 +17,7 @@ const node: NodeState = {
   agents: ["ovn-controller"],
   instances: [{ id: "1", name: "web\n\x1b[2J", status: "ACTIVE", step: "live-migrate" }],
   staleMigrations: [],
+  softDeleted: [],
   hasOtherHypervisor: true,
   hasOtherGateway: true,
   gatewayPorts: ["cr-lrp-1"],
@@ -58,6 +59,21 @@ test("A stale migration blocks a removal, but not a drain", () => {
     /^migration m of instance i is still "running"/,
   );
   assert.deepEqual(drainPlan(crashed, openstack).blockers, []);
+});
+
+test("A soft-deleted instance blocks a removal, but not a drain", () => {
+  const state = { ...node, softDeleted: ["i"] };
+  assert.match(removePlan(state, openstack).blockers.join(), /^instance i \(SOFT_DELETED\): restore it/);
+  assert.deepEqual(drainPlan(state, openstack).blockers, []);
+});
+
+test("A removal warns if the node stays a network node", () => {
+  const { steps, warnings } = removePlan(
+    { ...node, labels: { ...node.labels!, networkStays: true } },
+    openstack,
+  );
+  assert.doesNotMatch(steps.map(({ title }) => title).join(), /gateways|Neutron/);
+  assert.match(warnings.join(), /^the node keeps its gateways and Neutron agents/);
 });
 
 test("A drain and a removal warn of the node's LVM backends", async () => {
