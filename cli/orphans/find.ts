@@ -41,6 +41,14 @@ interface Domain {
   pod: Pod;
 }
 
+/** records.py */
+interface Records {
+  ids: Set<string>;
+  /** Instance -> its node. Null if it is shelved, or not scheduled yet. */
+  hosts: Record<string, string | null>;
+  created: number;
+}
+
 const predates = "older than this cloud's database";
 const external = "other clouds may share this storage";
 
@@ -99,25 +107,32 @@ async function listDomains(pods: Pod[], node: string | undefined): Promise<Domai
   return domains.map((domain) => ({ ...domain, pod }));
 }
 
-async function readRecords(pod: Pod, kind: Kind): Promise<{ ids: Set<string>; created: number }> {
+async function readRecords(pod: Pod, kind: Kind): Promise<Records> {
   const output = await runScript(pod, "records.py", kind);
-  const { ids, created } = JSON.parse(output) as { ids: string[]; created: number };
+  const { ids, ...rest } = JSON.parse(output) as Omit<Records, "ids"> & { ids: string[] };
   // Glance accepts IDs in upper case from users.
-  return { ids: new Set(ids.map((id) => id.toLowerCase())), created };
+  return { ids: new Set(ids.map((id) => id.toLowerCase())), ...rest };
 }
 
 async function orphanedInstances(pods: Pod[], domains: Domain[]): Promise<Orphan[]> {
   if (domains.length === 0) return [];
   const records = await readRecords(runningPod(pods, "nova", "conductor"), "instance");
-  const whyKeep = ({ id, created, busy }: Domain): string | undefined => {
+  const isMigrating = ({ id, busy }: Domain): boolean =>
+    busy || domains.filter((other) => other.id === id).length > 1;
+  const hasMoved = (domain: Domain): boolean =>
+    domain.id in records.hosts &&
+    records.hosts[domain.id] !== domain.pod.spec.nodeName &&
+    !isMigrating(domain);
+  const whyKeep = (domain: Domain): string | undefined => {
+    const { id, created } = domain;
+    if (records.ids.has(id))
+      return `Nova has it on ${records.hosts[id] ?? "no node"}; see docs/orphans.md#moved-instances`;
     if (created === null) return "not created by this cloud's Nova";
     if (created < records.created) return predates;
-    if (busy || domains.filter((other) => other.id === id).length > 1)
-      return "a migration or another job is in progress";
-    return undefined;
+    return isMigrating(domain) ? "a migration or another job is in progress" : undefined;
   };
   return domains
-    .filter(({ id }) => !records.ids.has(id))
+    .filter((domain) => !records.ids.has(domain.id) || hasMoved(domain))
     .map((domain) => ({
       kind: "instance",
       id: domain.id,

@@ -1,6 +1,7 @@
-"""Prints the IDs that a service's database has, and when that database was created. Runs in a pod of the service.
+"""Prints the IDs that a service's database has, the instances' nodes, and when that database was created.
 
-Deleted rows count: Nova reaps the domains of deleted instances itself, and an unmanaged volume is a deleted row.
+Runs in a pod of the service. Deleted rows count: Nova reaps the domains of deleted instances itself, and an unmanaged
+volume is a deleted row.
 
 Usage: records.py instance|volume|image
 """
@@ -22,6 +23,12 @@ DATABASES = {
 }
 
 
+def hosts_of_instances() -> dict[str, str | None]:
+    query = sqlalchemy.text("SELECT uuid, host FROM instances WHERE deleted = 0")
+    with sqlalchemy.create_engine(os.environ["OS_DATABASE__CONNECTION"]).connect() as connection:
+        return {row[0]: row[1] for row in connection.execute(query)}
+
+
 def main(kind: str) -> None:
     variable, query, first_table = DATABASES[kind]
     with sqlalchemy.create_engine(os.environ[variable]).connect() as connection:
@@ -29,7 +36,8 @@ def main(kind: str) -> None:
         created = connection.execute(sqlalchemy.text(f"SELECT MIN(created_at) FROM {first_table}")).scalar_one()
     if created is None:
         sys.exit(f"table {first_table} is empty, so the age of the database is unknown")
-    print(json.dumps({"ids": ids, "created": calendar.timegm(created.timetuple())}))
+    hosts = hosts_of_instances() if kind == "instance" else {}
+    print(json.dumps({"ids": ids, "hosts": hosts, "created": calendar.timegm(created.timetuple())}))
 
 
 if __name__ == "__main__":

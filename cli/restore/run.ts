@@ -144,6 +144,10 @@ async function announceRestore(
   console.log(textOf(backup));
   console.log(await lossSince(schedule, moment, services));
   console.log("The contents of images, volumes and instances stay as they are. Affected services restart.");
+  if (!services)
+    console.log(
+      "Instances return to their power state in the backup; see docs/restore.md#effects-on-running-resources.",
+    );
   return { point: moment, backup, services };
 }
 

@@ -1,6 +1,7 @@
 import { withMemoryLimit } from "../infrastructure/resources";
 import { keysPod } from "../service/keys";
 import { isRecent, PROGRAMS, programs, programText, pythonCommand } from "../service/program";
+import { hasScript } from "../service/script-files";
 import {
   type EnvValues,
   type PodValues,
@@ -170,6 +171,12 @@ const restoreScripts = [
   "schema-versions.sh",
 ];
 
+/** SQL that restore-databases.sh runs in a service's restored database, before the swap. */
+const safeguardsOf = ({ releases }: BackupsArgs): string[] =>
+  Object.keys(releases)
+    .map((service) => `${service}-safeguard.sql`)
+    .filter(hasScript);
+
 function restoreJob(args: BackupsArgs, database: DatabaseAccess, restore: Restore): PodValues {
   const { mariadb, openstack } = args.images;
   const { point, services = [] } = restore;
@@ -179,7 +186,7 @@ function restoreJob(args: BackupsArgs, database: DatabaseAccess, restore: Restor
   const load = bashCommand("restore-databases.sh", `--host=${database.host}`, work.path, name, ...services);
   const keysAndCache = pythonCommand("restore_points.py", "finish", work.path, ...args.cache.servers);
   return {
-    ...pod(args, database.root, [state, ...restoreScripts]),
+    ...pod(args, database.root, [state, ...restoreScripts, ...safeguardsOf(args)]),
     // In the order of their names.
     init: {
       "0-check": { image: mariadb, command: bashCommand(state, "check", database.host, name, finishedFile) },

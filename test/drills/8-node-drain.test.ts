@@ -22,6 +22,8 @@ import {
   untilStatus,
 } from "../support/instances";
 import { lowIdleLoad } from "../support/low-idle-load";
+import { blockWith, follow } from "../support/manual";
+import { inProject, takeBackup } from "../support/operator";
 
 let api: Api;
 /** The node with the router's gateway. */
@@ -149,6 +151,39 @@ test("It stays drained when ovn-controller restarts, and comes back with undrain
   await act(running[0]!, { "os-migrateLive": { host: node, block_migration: "auto" } });
   assert.equal((await untilActive(api, running[0]!.id)).host, node);
   assert.equal(await ssh(running[0]!, "echo reachable"), "reachable");
+});
+
+test("A restore does not start a second copy of an instance that has moved since the backup", async () => {
+  const [moved] = running;
+  const copies = async () => {
+    const listings = await Promise.all(
+      clusterNodes().map(async ({ name }) => {
+        const pod = (await agentPods(name))["nova-libvirt"]!.metadata.name;
+        return kubectl("exec", "-n", namespace, pod, "-c", "libvirt", "--", "virsh", "list", "--uuid");
+      }),
+    );
+    return listings.filter((listing) => listing.includes(moved.id)).length;
+  };
+  const backup = await takeBackup();
+  await act(moved, { "os-migrateLive": { host: null, block_migration: "auto" } });
+  const { host } = await untilActive(api, moved.id);
+  await ssh(moved, "echo kept >/written && sync");
+
+  const output = await run("genestack", ["restore", backup, "--stack=base", "--yes"], inProject);
+
+  assert.match(
+    output,
+    new RegExp(`instance ${moved.id} .* on node ${host}\\), kept: Nova has it on ${node};`),
+  );
+  const record = async () => (await api("compute", `GET /servers/${moved.id}`)).server;
+  await eventually("its old node has given up", 120, async () => (await record()).status === "ERROR");
+  assert.deepEqual([await copies(), (await record()).locked], [1, true]);
+
+  const steps = ["virsh", "unlock"].map((text) => blockWith("docs/orphans.md", text));
+  await follow(...steps.map((step) => step.replace("=NODE", `=${host}`).replaceAll("INSTANCE", moved.id)));
+
+  assert.equal((await untilActive(api, moved.id)).host, node);
+  assert.deepEqual([await copies(), await ssh(moved, "cat /written")], [1, "kept"]);
 });
 
 test("A migration that fails stops the drain with its reason, before the gateways move", async () => {

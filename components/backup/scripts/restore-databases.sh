@@ -75,6 +75,13 @@ sql "DROP TABLE IF EXISTS genestack.pending_restore;
   CREATE TABLE genestack.pending_restore (name VARCHAR(255) PRIMARY KEY) ENGINE=InnoDB;
   INSERT INTO genestack.pending_restore VALUES ('$restore')"
 
+# Some services act on outdated rows by themselves. A safeguard may read the current tables, whose loss must not stop a restore.
+for new in $filled; do
+  safeguard=${0%/*}/${new%"$restored"}-safeguard.sql
+  [ ! -e "$safeguard" ] || mariadb "${server[@]}" "$new" <"$safeguard" ||
+    echo "${safeguard##*/} was not applied; see docs/restore.md#effects-on-running-resources" >&2
+done
+
 # Transactions that are open would hold it up.
 end_others="FOR one IN (SELECT id FROM information_schema.processlist WHERE user NOT IN ('root', 'system user'))
   DO KILL one.id; END FOR"

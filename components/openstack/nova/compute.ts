@@ -204,12 +204,11 @@ function libvirtCompute(files: string[], compute: LibvirtCompute): Workload {
         : {}),
       locks: { path: "/run/lock", host: "/run/lock" },
       firmware: { path: "/etc/qemu/firmware", host: "/var/lib/libvirt/firmware", readOnly: true },
-      ...(moves
-        ? {
-            certificates: certificatesVolume,
-            programs: { path: PROGRAMS, files: ["server_files.py", "node-address.sh"] },
-          }
-        : {}),
+      ...(moves ? { certificates: certificatesVolume } : {}),
+      programs: {
+        path: PROGRAMS,
+        files: ["nova_compute.py", ...(moves ? ["server_files.py", "node-address.sh"] : [])],
+      },
       ...Object.fromEntries(
         fileBackends.map((name) => [
           `volumes-${name}`,

@@ -489,7 +489,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-0e512ba8e973
+                  name: nova-compute-programs-07d58165e82b
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -4997,7 +4997,7 @@ metadata:
   name: nova-compute-conf-6a70ba9ad6dc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-0e512ba8e973
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-07d58165e82b
 apiVersion: v1
 data:
   connected.py: |
@@ -5099,7 +5099,45 @@ data:
     flock --nonblock 9 || { echo "waiting for this node's other nova-compute to stop" >&2 && flock 9; }
     program=$1
     shift
-    exec "$program" --config-file=/tmp/node.conf "$@"
+    exec python "${0%/*}/nova_compute.py" "$program" --config-file=/tmp/node.conf "$@"
+  nova_compute.py: |
+    """Runs nova-compute so that it resumes only the instances that libvirt has on this node.
+
+    At startup, Nova creates a missing domain from its database. After a restore, that instance may be running on another node, with the
+    same disks in Ceph or on a SAN. With this wrapper it goes to ERROR instead.
+
+    Usage: nova_compute.py NOVA_COMPUTE ARGUMENT...
+    """
+
+    import runpy
+    import sys
+    from typing import Any
+
+    # First, because it applies eventlet's patches.
+    import nova.cmd.compute
+    import nova.virt.driver
+
+    load_driver = nova.virt.driver.load_compute_driver
+
+
+    def load_guarded_driver(*arguments: Any) -> nova.virt.driver.ComputeDriver:
+        driver = load_driver(*arguments)
+        resume = driver.resume_state_on_host_boot
+
+        def resume_if_defined(context: Any, instance: Any, *rest: Any) -> None:
+            if not driver.instance_exists(instance):
+                print(f"instance {instance.uuid} is not resumed, because libvirt does not have it", file=sys.stderr, flush=True)
+                raise LookupError(instance.uuid)
+            resume(context, instance, *rest)
+
+        driver.resume_state_on_host_boot = resume_if_defined
+        return driver
+
+
+    if __name__ == "__main__":
+        nova.virt.driver.load_compute_driver = load_guarded_driver
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
 immutable: true
 kind: ConfigMap
 metadata:
@@ -5109,7 +5147,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-0e512ba8e973
+  name: nova-compute-programs-07d58165e82b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-5fe3d990d9e7

@@ -319,7 +319,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-60576f94e956
+                      name: backup-direct-restore-programs-6880967415c8
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -480,7 +480,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-11fa012328c8
+                      name: backup-drill-programs-7ef8496d6094
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -2272,7 +2272,7 @@ metadata:
   name: backup-before-programs-ff7eefea80b1
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-60576f94e956
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-6880967415c8
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3443,6 +3443,11 @@ data:
                         "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
                     ) from None
             time.sleep(1)
+  nova-safeguard.sql: |
+    -- A reboot would start a second copy of an instance that has moved since the backup, on the same disks.
+    UPDATE instances AS restored JOIN nova.instances AS live USING (uuid)
+    SET restored.locked = TRUE, restored.locked_by = 'admin'
+    WHERE restored.deleted = 0 AND live.deleted = 0 AND live.host IS NOT NULL AND NOT restored.host <=> live.host;
   replay-log.sh: |
     #!/bin/bash
     # Replaces the dump in a folder by one with its log applied. Runs under scratch-server.sh.
@@ -3566,6 +3571,13 @@ data:
     sql "DROP TABLE IF EXISTS genestack.pending_restore;
       CREATE TABLE genestack.pending_restore (name VARCHAR(255) PRIMARY KEY) ENGINE=InnoDB;
       INSERT INTO genestack.pending_restore VALUES ('$restore')"
+
+    # Some services act on outdated rows by themselves. A safeguard may read the current tables, whose loss must not stop a restore.
+    for new in $filled; do
+      safeguard=${0%/*}/${new%"$restored"}-safeguard.sql
+      [ ! -e "$safeguard" ] || mariadb "${server[@]}" "$new" <"$safeguard" ||
+        echo "${safeguard##*/} was not applied; see docs/restore.md#effects-on-running-resources" >&2
+    done
 
     # Transactions that are open would hold it up.
     end_others="FOR one IN (SELECT id FROM information_schema.processlist WHERE user NOT IN ('root', 'system user'))
@@ -3801,10 +3813,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-60576f94e956
+  name: backup-direct-restore-programs-6880967415c8
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-11fa012328c8
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-7ef8496d6094
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -5099,6 +5111,13 @@ data:
       CREATE TABLE genestack.pending_restore (name VARCHAR(255) PRIMARY KEY) ENGINE=InnoDB;
       INSERT INTO genestack.pending_restore VALUES ('$restore')"
 
+    # Some services act on outdated rows by themselves. A safeguard may read the current tables, whose loss must not stop a restore.
+    for new in $filled; do
+      safeguard=${0%/*}/${new%"$restored"}-safeguard.sql
+      [ ! -e "$safeguard" ] || mariadb "${server[@]}" "$new" <"$safeguard" ||
+        echo "${safeguard##*/} was not applied; see docs/restore.md#effects-on-running-resources" >&2
+    done
+
     # Transactions that are open would hold it up.
     end_others="FOR one IN (SELECT id FROM information_schema.processlist WHERE user NOT IN ('root', 'system user'))
       DO KILL one.id; END FOR"
@@ -5328,7 +5347,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-11fa012328c8
+  name: backup-drill-programs-7ef8496d6094
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa

@@ -28,6 +28,7 @@ const args = {
   schedule: "15 1 * * *",
   keep: { points: 1, days: 1 },
   cache: { servers: ["cache:11211"] },
+  releases: {},
 } as BackupsArgs;
 const { cronJobs } = backupValues(args, { host: "database", port: 3306, reader: "reader", root: "root" });
 const { init, command, suspend } = cronJobs!["direct-restore"]!;

@@ -23,7 +23,7 @@ shift 6
 shift
 sed "s|/var/lib/nova/instances|instances|" | python3 -S "$@"`,
   "sqlalchemy.py": `
-import contextlib, datetime, os
+import contextlib, datetime, json, os
 text = str
 class Result(list):
     def scalar_one(self): return datetime.datetime(2020, 1, 1)
@@ -31,6 +31,7 @@ class Engine:
     def __init__(self, url): pass
     def connect(self): return contextlib.nullcontext(self)
     def execute(self, query):
+        if "host" in query: return json.load(open("hosts.json")).items()
         rows = Result([id] for id in open("records").read().split())
         if "images" in query and os.path.exists("records.next"): os.rename("records.next", "records")
         return rows
@@ -94,6 +95,7 @@ beforeEach(() => {
   write("pods.json", JSON.stringify({ items: pods }));
   write("lease.json");
   write("records", id(0));
+  write("hosts.json", JSON.stringify({ [id(0)]: "one" }));
   process.env.PATH = `${folder}:${PATH}`;
 });
 afterEach(() => {
@@ -148,6 +150,20 @@ test("What is attached, migrating or another cloud's is kept", { skip }, async (
   const { out } = await run("orphans", "--remove", "--yes");
   assert.equal(out.match(/, kept: /g)?.length, 9, out);
   assert.deepEqual([filesIn("one").length, filesIn("volumes").length], [6, 3]);
+});
+
+test("An instance that is not on the node where Nova has it is listed, and kept", { skip }, async () => {
+  const hosts = { [id(0)]: "one", [id(1)]: "two", [id(2)]: null, [id(3)]: "two" };
+  write("hosts.json", JSON.stringify(hosts));
+  write("records", Object.keys(hosts).join(" "));
+  for (const digit of [0, 1, 2]) addDomain(id(digit));
+  addDomain(id(3), { job: 2 });
+  const { orphans } = JSON.parse((await run("orphans", "--remove", "--yes", "--json")).out);
+  assert.deepEqual(Object.fromEntries(orphans.map(({ id, keep }) => [id, keep.split(";")[0]])), {
+    [id(1)]: "Nova has it on two",
+    [id(2)]: "Nova has it on no node",
+  });
+  assert.equal(filesIn("one").length, 4);
 });
 
 test("Without a node or a database, nothing that depends on it is removed", { skip }, async () => {

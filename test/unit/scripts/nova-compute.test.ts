@@ -21,6 +21,7 @@ async function inPod(
     const echo = '#!/bin/sh\necho "$0 $*"\n';
     for (const name of ["mount", "nova-compute", "nsenter"])
       writeFileSync(join(root, "bin", name), echo, { mode: 0o755 });
+    writeFileSync(join(root, "bin/python"), '#!/bin/sh\nshift\nexec "$@"\n', { mode: 0o755 });
     const text = readFileSync(join(programs, program), "utf8");
     writeFileSync(
       join(root, program),

@@ -87,6 +87,7 @@ async function runPod(requestedAt = at) {
     schedule: "15 1 * * *",
     keep: { points: 1, days: 1 },
     cache: { servers: [`127.0.0.1:${(cache.address() as AddressInfo).port}`] },
+    releases: {},
     restore: { point, at: requestedAt },
   } as BackupsArgs;
   const job = backupValues(args, { host: "database", port: 3306, reader: "reader", root: "root" }).jobs!

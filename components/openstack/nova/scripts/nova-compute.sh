@@ -21,4 +21,4 @@ exec 9>/run/libvirt/nova-compute.lock
 flock --nonblock 9 || { echo "waiting for this node's other nova-compute to stop" >&2 && flock 9; }
 program=$1
 shift
-exec "$program" --config-file=/tmp/node.conf "$@"
+exec python "${0%/*}/nova_compute.py" "$program" --config-file=/tmp/node.conf "$@"
