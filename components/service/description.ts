@@ -56,6 +56,8 @@ export interface ServiceDescription<Options = Configuration> {
   policies?: Policies;
   /** Whether `<name>-status upgrade check` is asked before the migrations of an upgrade. Default: false. */
   checksUpgrades?: boolean;
+  /** The name of one of these checks whose failure does not stop an upgrade. */
+  obsoleteCheck?: string;
   /** Jobs that must be done before the workloads start or change, one after the other. Repeating them does no harm. */
   migrations: Record<string, string[]>;
   /** Further Jobs before the workloads. Repeating them does no harm. */

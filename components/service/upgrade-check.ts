@@ -10,13 +10,14 @@ export function upgradeCheck(
   description: ServiceDescription,
   { release, image }: Surroundings,
 ): Record<string, Pod> {
-  const { name, checksUpgrades } = description;
+  const { name, checksUpgrades, obsoleteCheck } = description;
   if (!checksUpgrades || release <= oldestRelease) return {};
   const api = `${name}-${mainWorkload(description)}`;
   const status = [`${environment}/bin/${name}-status`, "upgrade", "check"];
   return {
     "upgrade-check": {
       command: pythonCommand("upgrade_check.py", release, image, api, ...status),
+      ...(obsoleteCheck ? { env: [{ name: "OBSOLETE_CHECK", value: obsoleteCheck }] } : {}),
       rules: [{ apiGroups: ["apps"], resources: ["deployments"], resourceNames: [api], verbs: ["get"] }],
     },
   };

@@ -216,6 +216,8 @@ export function cinder({
     secrets: tenant?.secrets,
     identity: tenant?.identity,
     checksUpgrades: true,
+    // It fails for any volume that could not be created, or was adopted, and asks for a data migration that no longer exists.
+    obsoleteCheck: "Service UUIDs",
     migrations: { "db-sync": [manage, "db", "sync"] },
     scriptTargets: { "cinder_internal_tenant.py": ["database", "keystone"] },
     jobOptions: {},
@@ -225,7 +227,13 @@ export function cinder({
     },
     afterwards: { "online-migrations": { command: [manage, "db", "online_data_migrations"] } },
     cronJobs: {
-      "db-purge": { schedule: "50 1 * * *", command: [manage, "db", "purge", `${purgeAfterDays}`] },
+      "db-purge": {
+        schedule: "50 1 * * *",
+        // A volume that a driver has migrated still refers to its old backend's service, whose row then fails the whole purge.
+        // Cinder has this command from 24.2.
+        init: { "update-service": { command: ["sh", "-c", `${manage} volume update_service || true`] } },
+        command: [manage, "db", "purge", `${purgeAfterDays}`],
+      },
       // After the Job volume-types, which finds types of backends that are gone by their services.
       "service-clean": {
         schedule: "*/15 * * * *",

@@ -201,7 +201,8 @@ export function glance({
       // Keeps the rows of the images themselves, whose IDs must not be reused (OSSN-0075).
       "db-purge": {
         schedule: "50 2 * * *",
-        command: [manage, "db", "purge", "--age_in_days", `${purgeAfterDays}`, "--max_rows", "10000"],
+        // Per table and run, in one transaction. The image of an instance snapshot has about 20 properties.
+        command: [manage, "db", "purge", "--age_in_days", `${purgeAfterDays}`, "--max_rows", "200000"],
       },
     },
     egress,

@@ -107,7 +107,7 @@ export function ironic({
         ],
       }),
     },
-    checksUpgrades: true,
+    // No upgrade check: ironic-status reads columns that only the migration adds. ironic-dbsync checks the object versions itself.
     migrations: { "db-sync": [`${environment}/bin/ironic-dbsync`, "upgrade"] },
     scriptTargets: { "provider_network.py": ["keystone", "neutron"] },
     jobOptions: {},

@@ -1,8 +1,11 @@
 """Asks a new release whether the cloud is ready for it, before anything is migrated.
 
 upgrade_check.py RELEASE IMAGE DEPLOYMENT COMMAND...      DEPLOYMENT: the service's API, which says what runs
+
+OBSOLETE_CHECK may name a check whose failure is ignored.
 """
 
+import os
 import re
 import subprocess
 import sys
@@ -10,8 +13,9 @@ import urllib.error
 
 import kubernetes_api
 
-# Exit status of oslo.upgradecheck. Above it: a check has failed, or could not be made.
+# Exit statuses of oslo.upgradecheck. Above them, a check could not be made.
 WARNING = 1
+FAILURE = 2
 
 
 def running_image(deployment: str) -> str | None:
@@ -35,6 +39,10 @@ def is_upgrade(running: str | None, release: str, image: str) -> bool:
 def passes(command: tuple[str, ...]) -> bool:
     result = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
     print(result.stdout, end="", flush=True)
+    failed = re.findall(r"Check: (.*?) *\|\n\| Result: Failure", result.stdout)
+    if result.returncode == FAILURE and failed == [os.environ.get("OBSOLETE_CHECK")]:
+        print(f"The check {failed[0]} is obsolete, and is ignored.")
+        return True
     # A program that cannot start has that status as well.
     return result.returncode == 0 or (result.returncode == WARNING and "Result: Warning" in result.stdout)
 

@@ -340,7 +340,7 @@ spec:
                 - --age_in_days
                 - "30"
                 - --max_rows
-                - "10000"
+                - "200000"
               env:
                 - name: DATABASE_PASSWORD
                   valueFrom:

@@ -786,6 +786,74 @@ spec:
                   readOnly: true
                 - mountPath: /var/lib/cinder
                   name: state
+            - command:
+                - sh
+                - -c
+                - /var/lib/openstack/bin/cinder-manage volume update_service || true
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-database
+                - name: OS_DATABASE__CONNECTION
+                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+                - name: QUEUE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-queue
+                - name: OS_DEFAULT__TRANSPORT_URL
+                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+                - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_NOVA__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+                - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: cinder-keystone
+              image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+              imagePullPolicy: IfNotPresent
+              name: update-service
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/cinder
+                  name: config
+                  readOnly: true
+                - mountPath: /var/lib/cinder
+                  name: state
           restartPolicy: Never
           securityContext:
             fsGroup: 42424

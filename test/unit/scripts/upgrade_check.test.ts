@@ -21,6 +21,17 @@ test("A failed check stops an upgrade, and a warning does not", { skip }, async 
     }
 });
 
+test("An obsolete check may fail, but no other with it", { skip }, async () => {
+  const exitCode = async (...failed: string[]) => {
+    const table = failed.map((name) => `| Check: ${name}   |\n| Result: Failure |\n`).join("");
+    const env = { PYTHONPATH: programs, OBSOLETE_CHECK: "Service UUIDs" };
+    return (await python(["-c", script, "nova:2024.1", `echo '${table}'; exit 2`], env)).code;
+  };
+  assert.equal(await exitCode("Service UUIDs"), 0);
+  assert.equal(await exitCode("Service UUIDs", "Policy File"), 1);
+  assert.equal(await exitCode("Policy File"), 1);
+});
+
 test("A check that cannot start is no warning", { skip }, async () => {
   assert.equal((await check("nova:2024.1", 1, "Traceback")).code, 1);
 });
