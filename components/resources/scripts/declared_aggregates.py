@@ -35,6 +35,8 @@ class Aggregates(Kind):
         return fields | ({"hosts": set(declared["hosts"])} if "hosts" in declared else {})
 
     def validate(self, found: Json | None, wanted: Json) -> None:
+        if found and found["availability_zone"] and not wanted["availability_zone"]:
+            raise Refused("Nova cannot unset its availability zone; fix: keep the zone, or choose another name")
         before = dict.fromkeys(found["hosts"], found["availability_zone"]) if found else {}
         after = dict.fromkeys(wanted.get("hosts", before), wanted["availability_zone"])
         while unknown := after.keys() - (zones := self.zones_by_host()).keys():

@@ -86,6 +86,9 @@ class Kind(abc.ABC):
             raise Refused("it is now in use; fix: run the update again")
         self.delete(found)
 
+    def delete_undeclared(self, found: Json) -> None:
+        self.delete_unused(found)
+
     def compare(self, declared: dict[str, Json]) -> None:
         # MariaDB compares names without case.
         names = {name.lower() for name in declared}
@@ -98,7 +101,7 @@ class Kind(abc.ABC):
                 self.kept.append(found)
                 self.plan.notes.append(f"{self.noun} {found['name']} is no longer declared, but is in use and is kept")
             else:
-                self.plan.add(f"delete {self.noun} {found['name']}", self.delete_unused, found)
+                self.plan.add(f"delete {self.noun} {found['name']}", self.delete_undeclared, found)
         self.by_name = {found["name"].lower(): found for found in sorted(self.kept, key=lambda one: one["managed"])}
         for name, fields in declared.items():
             try:

@@ -1,6 +1,6 @@
 """Volume types."""
 
-from cloud_apis import Json
+from cloud_apis import ApiError, Json
 from declared_kind import INCOMPLETE, MARK, Kind, set_extra_specs, strings
 
 LUKS = {"provider": "luks", "cipher": "aes-xts-plain64", "key_size": 256, "control_location": "front-end"}
@@ -40,6 +40,15 @@ class VolumeTypes(Kind):
 
     def delete(self, found: Json) -> None:
         self.cloud.volume.delete(f"/types/{found['id']}")
+
+    def delete_undeclared(self, found: Json) -> None:
+        try:
+            super().delete_undeclared(found)
+        except ApiError as error:
+            # A volume group lists it, or it is a default type.
+            if error.status != 400:
+                raise
+            print(f"  it is in use, so it was kept: {error}", flush=True)
 
     def in_use(self, found: Json) -> bool:
         return bool(self.cloud.volume.get("/volumes", all_tenants=1, limit=1, volume_type_id=found["id"])["volumes"])

@@ -91,9 +91,25 @@ def ensure_user(identity, services, options, wanted):
         log(f"set the password of user {name}")
 
 
+def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+    """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+    endpoints = identity.list("endpoint", service_id=service["id"])
+    own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+    if own == endpoints:
+        identity.delete("service", service)
+        log(f"deleted service {service['name']} {service['id']}, a duplicate")
+        return
+    for endpoint in own:
+        identity.delete("endpoint", endpoint)
+        log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
 def ensure_service(identity, region, wanted):
     """A catalogue entry with exactly the endpoints wanted in this region."""
     known = identity.list("service", type=wanted["type"], name=wanted["name"])
+    if len(known) > 1:
+        # Unified limits refer to the entry that has this region's endpoints.
+        known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
     if known:
         service = known[0]
     else:
@@ -101,8 +117,7 @@ def ensure_service(identity, region, wanted):
         service = identity.create("service", **fields)
         log(f"created service {wanted['name']}")
     for surplus in known[1:]:
-        identity.delete("service", surplus)
-        log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+        retire_duplicate(identity, region, surplus)
     for interface, url in wanted["endpoints"].items():
         place = dict(service_id=service["id"], interface=interface, region_id=region)
         found = identity.list("endpoint", **place)

@@ -764,7 +764,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-register-12badc538db4
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-register-1fbd77726f8b
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -776,7 +776,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-register-12badc538db4
+  name: barbican-register-1fbd77726f8b
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -926,7 +926,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-register-programs-cb5e773432c2
+                  name: barbican-register-programs-6e7934e05dda
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-2902ed5a808b
 apiVersion: v1
@@ -1456,7 +1456,7 @@ metadata:
   name: barbican-purge-py-d738d9ec1d79
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-register-programs-cb5e773432c2
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-register-programs-6e7934e05dda
 apiVersion: v1
 data:
   administrator.py: |
@@ -1650,9 +1650,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -1660,8 +1676,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1744,7 +1759,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-register-programs-cb5e773432c2
+  name: barbican-register-programs-6e7934e05dda
   namespace: openstack
 ---
 # kubernetes:core/v1:Service barbican-chart/Service/openstack/barbican-api

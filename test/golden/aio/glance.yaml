@@ -1152,7 +1152,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-7b5ab6418589
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-21f357bc6f44
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1164,7 +1164,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-7b5ab6418589
+  name: glance-register-21f357bc6f44
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1314,7 +1314,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-register-programs-c898f5a871f8
+                  name: glance-register-programs-7f5438f82298
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-conf-8d142c7ee60a
 apiVersion: v1
@@ -1711,7 +1711,7 @@ metadata:
   name: glance-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-c898f5a871f8
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-7f5438f82298
 apiVersion: v1
 data:
   administrator.py: |
@@ -1905,9 +1905,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -1915,8 +1931,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1999,7 +2014,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-programs-c898f5a871f8
+  name: glance-register-programs-7f5438f82298
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-seed-py-08a74b317e20

@@ -1602,7 +1602,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-1f32185250e9
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-f8462521ee13
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1614,7 +1614,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-register-1f32185250e9
+  name: heat-register-f8462521ee13
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1775,7 +1775,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-register-programs-9914c95b7c41
+                  name: heat-register-programs-bef2fc989029
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-2902ed5a808b
 apiVersion: v1
@@ -2687,7 +2687,7 @@ metadata:
   name: heat-policy-yaml-39d75b590d1b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-register-programs-9914c95b7c41
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-register-programs-bef2fc989029
 apiVersion: v1
 data:
   administrator.py: |
@@ -2881,9 +2881,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -2891,8 +2907,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -2994,7 +3009,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-register-programs-9914c95b7c41
+  name: heat-register-programs-bef2fc989029
   namespace: openstack
 ---
 # kubernetes:core/v1:Service heat-chart/Service/openstack/heat-api

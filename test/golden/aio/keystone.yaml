@@ -1469,7 +1469,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-e8140f573e0d
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-6b33048d12e3
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1481,7 +1481,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-e8140f573e0d
+  name: keystone-deregister-6b33048d12e3
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1663,7 +1663,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-deregister-programs-8351333c1922
+                  name: keystone-deregister-programs-dbcea4471796
         - emptyDir: {}
           name: state
 ---
@@ -2170,7 +2170,7 @@ metadata:
   name: keystone-conf-cb7a64f22fec
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-8351333c1922
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-dbcea4471796
 apiVersion: v1
 data:
   administrator.py: |
@@ -2231,6 +2231,8 @@ data:
 
     from administrator import connect, log
 
+    OBJECT_STORAGE = "genestack:ceph-rgw"
+
 
     def owners_of(endpoints, namespace):
         """Region -> the deployed service whose endpoints are there: `heat` for http://heat-cfn.openstack.svc:8000."""
@@ -2246,12 +2248,14 @@ data:
     def main(region, namespace, user_domain, *deployed):
         identity = connect()
         domain = identity.find("domain", user_domain)
-        for service in identity.list("service"):
+        own_regions = {region, *owners_of(identity.list("endpoint"), namespace)}
+        # Object storage first: a retry could no longer tell from the other services that a former region was this cloud's.
+        for service in sorted(identity.list("service"), key=lambda one: one.get("description") != OBJECT_STORAGE):
             endpoints = identity.list("endpoint", service_id=service["id"])
             owners = owners_of(endpoints, namespace)
-            if service.get("description") == "genestack:ceph-rgw":
+            if service.get("description") == OBJECT_STORAGE:
                 # It runs elsewhere, so its URLs do not identify it.
-                owners = {endpoint["region_id"]: "ceph-rgw" for endpoint in endpoints}
+                owners = {endpoint["region_id"]: "ceph-rgw" for endpoint in endpoints if endpoint["region_id"] in own_regions}
             is_deployed = any(owner in deployed for owner in owners.values())
             if is_deployed and region not in owners:
                 # Whoever looks for it finds it in the old region until it is in the new one.
@@ -2343,7 +2347,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-programs-8351333c1922
+  name: keystone-deregister-programs-dbcea4471796
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-fernet-setup-programs-f1d052aadaeb

@@ -959,7 +959,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-3e89ed30000c
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-f2ab029d9830
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -971,7 +971,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-3e89ed30000c
+  name: neutron-register-f2ab029d9830
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1121,7 +1121,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-register-programs-5d31cb2d3e96
+                  name: neutron-register-programs-a8d70d242b99
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-5934ac6300ee
 apiVersion: v1
@@ -2073,7 +2073,7 @@ metadata:
   name: neutron-ovn-repair-programs-e4ac9d0e1f56
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-5d31cb2d3e96
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-a8d70d242b99
 apiVersion: v1
 data:
   administrator.py: |
@@ -2267,9 +2267,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -2277,8 +2293,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -2359,7 +2374,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-programs-5d31cb2d3e96
+  name: neutron-register-programs-a8d70d242b99
   namespace: openstack
 ---
 # kubernetes:core/v1:Service neutron-chart/Service/openstack/neutron-api

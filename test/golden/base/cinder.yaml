@@ -1584,7 +1584,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-53a32dad2e88
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-1ed294bf7ba0
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1596,7 +1596,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-53a32dad2e88
+  name: cinder-register-1ed294bf7ba0
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1746,9 +1746,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-register-programs-3b75ec2dd91f
+                  name: cinder-register-programs-5ed5a2e4d61e
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-2ce01a734ac3
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-66fc0675936e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1760,7 +1760,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-volume-types-2ce01a734ac3
+  name: cinder-volume-types-66fc0675936e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1980,7 +1980,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-volume-types-programs-8a29ca7b080c
+                  name: cinder-volume-types-programs-317fb7c3de96
         - emptyDir: {}
           name: state
 ---
@@ -2478,7 +2478,7 @@ metadata:
   name: cinder-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-3b75ec2dd91f
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-5ed5a2e4d61e
 apiVersion: v1
 data:
   administrator.py: |
@@ -2672,9 +2672,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -2682,8 +2698,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -2773,7 +2788,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-programs-3b75ec2dd91f
+  name: cinder-register-programs-5ed5a2e4d61e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-service-clean-programs-9cba104e0bce
@@ -2869,7 +2884,7 @@ metadata:
   name: cinder-service-clean-programs-9cba104e0bce
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-volume-types-programs-8a29ca7b080c
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-volume-types-programs-317fb7c3de96
 apiVersion: v1
 data:
   cinder_database.py: |
@@ -2933,9 +2948,11 @@ data:
         admin = cinder_database.connect()
         before = served(admin)
         types = volume_types.get_all_types(admin)
+        # MariaDB compares names without case.
+        by_name = {name.lower(): known for name, known in types.items()}
         for name in backends:
             # Without the default one there could be no volumes.
-            offer(admin, name, types.get(name), wanted=name not in before or name == backends[0])
+            offer(admin, name, by_name.get(name.lower()), wanted=name not in before or name == backends[0])
         for name, known in types.items():
             leads_to = known["extra_specs"].get("volume_backend_name")
             if leads_to in backends or not (leads_to in before or known["description"] == HIDDEN):
@@ -2957,7 +2974,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-volume-types-programs-8a29ca7b080c
+  name: cinder-volume-types-programs-317fb7c3de96
   namespace: openstack
 ---
 # kubernetes:core/v1:Service cinder-chart/Service/openstack/cinder-api

@@ -1140,7 +1140,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-d416446ecb05
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-d88f19f98e6a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1152,7 +1152,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-d416446ecb05
+  name: glance-register-d88f19f98e6a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1302,7 +1302,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-register-programs-640e6e76e585
+                  name: glance-register-programs-4c1d12735765
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-conf-7e766745ab26
 apiVersion: v1
@@ -1699,7 +1699,7 @@ metadata:
   name: glance-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-640e6e76e585
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-register-programs-4c1d12735765
 apiVersion: v1
 data:
   administrator.py: |
@@ -1893,9 +1893,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -1903,8 +1919,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1987,7 +2002,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-programs-640e6e76e585
+  name: glance-register-programs-4c1d12735765
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-seed-py-08a74b317e20

@@ -4611,7 +4611,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-9ee6452cd85e
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-de5215e8732d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4623,7 +4623,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-9ee6452cd85e
+  name: nova-register-de5215e8732d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4773,7 +4773,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-register-programs-bd9f94932b62
+                  name: nova-register-programs-7767e2b28f61
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-ce5838ed5f2c
 apiVersion: v1
@@ -6452,7 +6452,7 @@ metadata:
   name: nova-node-certificates-programs-fd84c98f4acf
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-bd9f94932b62
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-7767e2b28f61
 apiVersion: v1
 data:
   administrator.py: |
@@ -6646,9 +6646,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -6656,8 +6672,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -6738,7 +6753,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-programs-bd9f94932b62
+  name: nova-register-programs-7767e2b28f61
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scheduler-conf-84fc0f6a9913

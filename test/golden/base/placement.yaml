@@ -457,7 +457,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-register-bd5c54a8f68a
+# kubernetes:batch/v1:Job placement-chart/Job/openstack/placement-register-7553025bba47
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -469,7 +469,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-register-bd5c54a8f68a
+  name: placement-register-7553025bba47
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -619,7 +619,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: placement-register-programs-13ad272aa764
+                  name: placement-register-programs-0ec8eaae75c2
 ---
 # kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-2902ed5a808b
 apiVersion: v1
@@ -917,7 +917,7 @@ metadata:
   name: placement-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-register-programs-13ad272aa764
+# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-register-programs-0ec8eaae75c2
 apiVersion: v1
 data:
   administrator.py: |
@@ -1111,9 +1111,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -1121,8 +1137,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1205,7 +1220,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-register-programs-13ad272aa764
+  name: placement-register-programs-0ec8eaae75c2
   namespace: openstack
 ---
 # kubernetes:core/v1:Service placement-chart/Service/openstack/placement-api

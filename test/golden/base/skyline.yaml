@@ -740,7 +740,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-343f60791489
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-13a75357f687
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -752,7 +752,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-register-343f60791489
+  name: skyline-register-13a75357f687
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -902,7 +902,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-register-programs-b61aadb46528
+                  name: skyline-register-programs-4056f9690b1b
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-c0286e96b3b1
 apiVersion: v1
@@ -1319,7 +1319,7 @@ metadata:
   name: skyline-py-ccca3ccb8802
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-b61aadb46528
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-4056f9690b1b
 apiVersion: v1
 data:
   administrator.py: |
@@ -1513,9 +1513,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -1523,8 +1539,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1594,7 +1609,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-register-programs-b61aadb46528
+  name: skyline-register-programs-4056f9690b1b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-yaml-698fb678fa63

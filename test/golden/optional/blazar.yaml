@@ -953,7 +953,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-register-7d77e8e87b70
+# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-register-0193f5dabff4
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -965,7 +965,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-register-7d77e8e87b70
+  name: blazar-register-0193f5dabff4
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1115,7 +1115,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-register-programs-d58143deda1d
+                  name: blazar-register-programs-c7f671201a49
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-c4c0f39b1397
 apiVersion: v1
@@ -1697,7 +1697,7 @@ metadata:
   name: blazar-pool-programs-906465e31596
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-register-programs-d58143deda1d
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-register-programs-c7f671201a49
 apiVersion: v1
 data:
   administrator.py: |
@@ -1891,9 +1891,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -1901,8 +1917,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1983,7 +1998,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-register-programs-d58143deda1d
+  name: blazar-register-programs-c7f671201a49
   namespace: openstack
 ---
 # kubernetes:core/v1:Service blazar-chart/Service/openstack/blazar-api

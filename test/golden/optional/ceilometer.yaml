@@ -580,7 +580,7 @@ spec:
     kind: Deployment
     name: ceilometer-notification
 ---
-# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-register-4ae96712bad8
+# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-register-94e710b84cf4
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -592,7 +592,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-register-4ae96712bad8
+  name: ceilometer-register-94e710b84cf4
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -742,7 +742,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-register-programs-2ae69be56c10
+                  name: ceilometer-register-programs-98aa9144bb4f
 ---
 # kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-resources-75e6a1d67ec8
 apiVersion: batch/v1
@@ -1493,7 +1493,7 @@ metadata:
   name: ceilometer-polling-yaml-592d3de2a2ec
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-register-programs-2ae69be56c10
+# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-register-programs-98aa9144bb4f
 apiVersion: v1
 data:
   administrator.py: |
@@ -1687,9 +1687,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -1697,8 +1713,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1768,7 +1783,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-register-programs-2ae69be56c10
+  name: ceilometer-register-programs-98aa9144bb4f
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-resources-py-70bfc3dddbde

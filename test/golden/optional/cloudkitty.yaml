@@ -960,7 +960,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-register-0a05e783a336
+# kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-register-7fed95e3d38f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -972,7 +972,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-register-0a05e783a336
+  name: cloudkitty-register-7fed95e3d38f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1122,7 +1122,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-register-programs-de6209459dcb
+                  name: cloudkitty-register-programs-33bde4be0dc3
 ---
 # kubernetes:batch/v1:Job cloudkitty-chart/Job/openstack/cloudkitty-storage-init-e171c67454c8
 apiVersion: batch/v1
@@ -2035,7 +2035,7 @@ metadata:
   name: cloudkitty-purge-rows-py-b0bf2b263428
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-register-programs-de6209459dcb
+# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-register-programs-33bde4be0dc3
 apiVersion: v1
 data:
   administrator.py: |
@@ -2229,9 +2229,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -2239,8 +2255,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -2321,7 +2336,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-register-programs-de6209459dcb
+  name: cloudkitty-register-programs-33bde4be0dc3
   namespace: openstack
 ---
 # kubernetes:core/v1:Service cloudkitty-chart/Service/openstack/cloudkitty-api

@@ -1439,7 +1439,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-register-c794ce630fd4
+# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-register-ad9daff06551
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1451,7 +1451,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-register-c794ce630fd4
+  name: designate-register-ad9daff06551
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1601,7 +1601,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-register-programs-6f7be6487d58
+                  name: designate-register-programs-8b94b8d87b8c
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-2902ed5a808b
 apiVersion: v1
@@ -2388,7 +2388,7 @@ metadata:
   name: designate-producer-programs-b0d7df6cf21d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-register-programs-6f7be6487d58
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-register-programs-8b94b8d87b8c
 apiVersion: v1
 data:
   administrator.py: |
@@ -2582,9 +2582,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -2592,8 +2608,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -2676,7 +2691,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-register-programs-6f7be6487d58
+  name: designate-register-programs-8b94b8d87b8c
   namespace: openstack
 ---
 # kubernetes:core/v1:Service designate-chart/Service/openstack/designate-api

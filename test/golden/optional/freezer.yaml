@@ -668,7 +668,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job freezer-chart/Job/openstack/freezer-register-45a3099719a3
+# kubernetes:batch/v1:Job freezer-chart/Job/openstack/freezer-register-d782e20e462b
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -680,7 +680,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-register-45a3099719a3
+  name: freezer-register-d782e20e462b
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -830,7 +830,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-register-programs-91539668400c
+                  name: freezer-register-programs-ff5977892032
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-conf-82c5332872f3
 apiVersion: v1
@@ -1240,7 +1240,7 @@ metadata:
   name: freezer-purge-rows-py-b0bf2b263428
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-register-programs-91539668400c
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-register-programs-ff5977892032
 apiVersion: v1
 data:
   administrator.py: |
@@ -1434,9 +1434,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -1444,8 +1460,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1528,7 +1543,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-register-programs-91539668400c
+  name: freezer-register-programs-ff5977892032
   namespace: openstack
 ---
 # kubernetes:core/v1:Service freezer-chart/Service/openstack/freezer-api

@@ -880,7 +880,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-register-daac9517d63a
+# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-register-590c883ce119
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -892,7 +892,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-register-daac9517d63a
+  name: gnocchi-register-590c883ce119
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1042,7 +1042,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-register-programs-ce851bf64fdf
+                  name: gnocchi-register-programs-46bd0afbe01a
 ---
 # kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-store-upgrade-5e3a7ab41030
 apiVersion: batch/v1
@@ -1673,7 +1673,7 @@ metadata:
   name: gnocchi-purge-py-15712a44b238
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-register-programs-ce851bf64fdf
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-register-programs-46bd0afbe01a
 apiVersion: v1
 data:
   administrator.py: |
@@ -1867,9 +1867,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -1877,8 +1893,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1961,7 +1976,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-register-programs-ce851bf64fdf
+  name: gnocchi-register-programs-46bd0afbe01a
   namespace: openstack
 ---
 # kubernetes:core/v1:PersistentVolumeClaim gnocchi-chart/PersistentVolumeClaim/openstack/gnocchi-measures

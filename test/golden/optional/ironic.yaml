@@ -1157,7 +1157,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-register-b087149f0bc0
+# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-register-87fa21b7595a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1169,7 +1169,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-register-b087149f0bc0
+  name: ironic-register-87fa21b7595a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1319,7 +1319,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-register-programs-635daf05659a
+                  name: ironic-register-programs-1dccf904d567
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-f2bec7aee995
 apiVersion: v1
@@ -1934,7 +1934,7 @@ metadata:
   name: ironic-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-register-programs-635daf05659a
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-register-programs-1dccf904d567
 apiVersion: v1
 data:
   administrator.py: |
@@ -2128,9 +2128,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -2138,8 +2154,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -2220,7 +2235,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-register-programs-635daf05659a
+  name: ironic-register-programs-1dccf904d567
   namespace: openstack
 ---
 # kubernetes:core/v1:Service ironic-chart/Service/openstack/ironic-api

@@ -702,7 +702,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-register-f08b83f9676d
+# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-register-9159a5bc07e3
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -714,7 +714,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-register-f08b83f9676d
+  name: magnum-register-9159a5bc07e3
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -875,7 +875,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-register-programs-233cb20f5b88
+                  name: magnum-register-programs-e7ef9cc62d79
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-c4c0f39b1397
 apiVersion: v1
@@ -1540,7 +1540,7 @@ metadata:
   name: magnum-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-register-programs-233cb20f5b88
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-register-programs-e7ef9cc62d79
 apiVersion: v1
 data:
   administrator.py: |
@@ -1734,9 +1734,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -1744,8 +1760,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1834,7 +1849,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-register-programs-233cb20f5b88
+  name: magnum-register-programs-e7ef9cc62d79
   namespace: openstack
 ---
 # kubernetes:core/v1:Service magnum-chart/Service/openstack/magnum-api

@@ -1277,7 +1277,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-register-85a7d9d63ab1
+# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-register-127a65e5a949
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1289,7 +1289,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-register-85a7d9d63ab1
+  name: masakari-register-127a65e5a949
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1450,7 +1450,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-register-programs-708eccd419e5
+                  name: masakari-register-programs-96a66c454068
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-2902ed5a808b
 apiVersion: v1
@@ -2168,7 +2168,7 @@ metadata:
   name: masakari-policy-yaml-581820935145
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-register-programs-708eccd419e5
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-register-programs-96a66c454068
 apiVersion: v1
 data:
   administrator.py: |
@@ -2362,9 +2362,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -2372,8 +2388,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -2464,7 +2479,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-register-programs-708eccd419e5
+  name: masakari-register-programs-96a66c454068
   namespace: openstack
 ---
 # kubernetes:core/v1:Service masakari-chart/Service/openstack/masakari-api

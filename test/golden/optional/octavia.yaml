@@ -773,7 +773,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job octavia-chart/Job/openstack/octavia-register-f5e084fcea5a
+# kubernetes:batch/v1:Job octavia-chart/Job/openstack/octavia-register-4aa38aec0ae3
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -785,7 +785,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-register-f5e084fcea5a
+  name: octavia-register-4aa38aec0ae3
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -935,7 +935,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-register-programs-0b9f3cbcfaf0
+                  name: octavia-register-programs-918799ee5a2f
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-1ed64245e689
 apiVersion: v1
@@ -1442,7 +1442,7 @@ metadata:
   name: octavia-policy-yaml-36f8e7e749ea
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-register-programs-0b9f3cbcfaf0
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-register-programs-918799ee5a2f
 apiVersion: v1
 data:
   administrator.py: |
@@ -1636,9 +1636,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -1646,8 +1662,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1728,7 +1743,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-register-programs-0b9f3cbcfaf0
+  name: octavia-register-programs-918799ee5a2f
   namespace: openstack
 ---
 # kubernetes:core/v1:Service octavia-chart/Service/openstack/octavia-api

@@ -831,7 +831,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job zaqar-chart/Job/openstack/zaqar-register-d6a90a445ef4
+# kubernetes:batch/v1:Job zaqar-chart/Job/openstack/zaqar-register-5af85266782c
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -843,7 +843,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-register-d6a90a445ef4
+  name: zaqar-register-5af85266782c
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -993,7 +993,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: zaqar-register-programs-8b1a3aa2c07a
+                  name: zaqar-register-programs-d1dbfb310c4b
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-ac6defcc3f0c
 apiVersion: v1
@@ -1334,7 +1334,7 @@ metadata:
   name: zaqar-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-register-programs-8b1a3aa2c07a
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-register-programs-d1dbfb310c4b
 apiVersion: v1
 data:
   administrator.py: |
@@ -1528,9 +1528,25 @@ data:
             log(f"set the password of user {name}")
 
 
+    def retire_duplicate(identity: Identity, region: str, service: dict) -> None:
+        """Deleting a service deletes its endpoints in all regions, so one that serves another region stays."""
+        endpoints = identity.list("endpoint", service_id=service["id"])
+        own = [endpoint for endpoint in endpoints if endpoint["region_id"] == region]
+        if own == endpoints:
+            identity.delete("service", service)
+            log(f"deleted service {service['name']} {service['id']}, a duplicate")
+            return
+        for endpoint in own:
+            identity.delete("endpoint", endpoint)
+            log(f"deleted endpoint {service['type']} {endpoint['interface']} {endpoint['url']}, a duplicate")
+
+
     def ensure_service(identity, region, wanted):
         """A catalogue entry with exactly the endpoints wanted in this region."""
         known = identity.list("service", type=wanted["type"], name=wanted["name"])
+        if len(known) > 1:
+            # Unified limits refer to the entry that has this region's endpoints.
+            known.sort(key=lambda one: not identity.list("endpoint", service_id=one["id"], region_id=region))
         if known:
             service = known[0]
         else:
@@ -1538,8 +1554,7 @@ data:
             service = identity.create("service", **fields)
             log(f"created service {wanted['name']}")
         for surplus in known[1:]:
-            identity.delete("service", surplus)
-            log(f"deleted service {wanted['name']} {surplus['id']}, a duplicate")
+            retire_duplicate(identity, region, surplus)
         for interface, url in wanted["endpoints"].items():
             place = dict(service_id=service["id"], interface=interface, region_id=region)
             found = identity.list("endpoint", **place)
@@ -1622,7 +1637,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-register-programs-8b1a3aa2c07a
+  name: zaqar-register-programs-d1dbfb310c4b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-sh-2f95c1f9896c

@@ -60,6 +60,31 @@ test("A host with instances joins an aggregate only if its availability zone sta
   assert.match(await join("az2"), /a has instances/);
 });
 
+test("An aggregate's availability zone cannot be unset", async () => {
+  const aggregates = [{ name: "rack", availability_zone: "az1", hosts: [], metadata: { [mark]: "true" } }];
+  const steps = await plan("Aggregates", { rack: { metadata: {} } }, { aggregates });
+  assert.match(steps.join(), /^aggregate rack: Nova cannot unset its availability zone; fix: /);
+});
+
+test("An undeclared volume type that Cinder refuses to delete is kept, and the run continues", async () => {
+  const code = `
+import contextlib, io, cloud_apis, declared_kind, declared_volume_types
+def outcome(status):
+    cloud, plan = MagicMock(), declared_kind.Plan()
+    cloud.volume.list.return_value = [{"id": "t", "name": "old", "description": "", "extra_specs": {"${mark}": "true"}}]
+    cloud.volume.get.return_value = {"volumes": []}
+    cloud.volume.delete.side_effect = cloud_apis.ApiError(status, "refused")
+    declared_volume_types.VolumeTypes(cloud, plan).compare({})
+    with contextlib.suppress(cloud_apis.ApiError), contextlib.redirect_stdout(io.StringIO()) as output:
+        plan.steps[0][1]()
+        return output.getvalue().strip()
+print(json.dumps([outcome(400), outcome(500)]))`;
+  assert.deepEqual(await withStubs(["keystoneauth1.session"], code), [
+    "it is in use, so it was kept: refused",
+    null,
+  ]);
+});
+
 test("A new checksum is uploaded before the old image is retired, and a revert brings the hidden one back", async () => {
   const image = (id: string, os_hidden: boolean) => ({
     id,

@@ -109,3 +109,26 @@ test("a service that others have elsewhere stays theirs when it goes here", { sk
     "delete endpoint heat-public-RegionOne",
   ]);
 });
+
+test("Object storage loses its endpoints only in the regions of this cloud", { skip }, async () => {
+  const keystone = (region: string) =>
+    endpointsOf("keystone", region, "http://keystone-api.openstack.svc:5000");
+  const swift = (region: string) => endpointsOf("swift", region, "https://objects.example.org/v1");
+  const renamed: Identity = {
+    ...before,
+    service: [
+      { id: "keystone", name: "keystone", type: "identity" },
+      { id: "swift", name: "swift", type: "object-store", description: "genestack:ceph-rgw" },
+    ],
+    endpoint: [...["old", "new"].flatMap(keystone), ...["old", "new", "foreign"].flatMap(swift)],
+  };
+  const deleted = async (...deployed: string[]) =>
+    (await deregisterFrom(renamed, "new", ...deployed)).filter((change) => !change.includes("-internal-"));
+  const [oldSwift, newSwift, oldKeystone] = [
+    "swift-public-old",
+    "swift-public-new",
+    "keystone-public-old",
+  ].map((id) => `delete endpoint ${id}`);
+  assert.deepEqual(await deleted("keystone", "ceph-rgw"), [oldSwift, oldKeystone]);
+  assert.deepEqual(await deleted("keystone"), [oldSwift, newSwift, oldKeystone]);
+});

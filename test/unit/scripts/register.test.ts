@@ -126,6 +126,18 @@ test(
   },
 );
 
+test("Another region's own entry in the service catalog stays, with its endpoints", { skip }, async () => {
+  const before = await registered();
+  const far = { ...before.endpoint[0]!, id: "far", service_id: "theirs", region_id: "RegionTwo" };
+  before.service.unshift({ ...before.service[0]!, id: "theirs" });
+  before.endpoint.push(far);
+  assert.deepEqual((await registered(before)).changes, []);
+
+  before.service.reverse();
+  before.endpoint.push({ ...before.endpoint[0]!, id: "again", service_id: "theirs" });
+  assert.deepEqual((await registered(before)).changes, ["delete endpoint again"]);
+});
+
 test("a Keystone that does not answer yet is waited for", { skip }, async () => {
   const { code, stdout } = await register({ ...fresh, away: 3 });
   assert.equal(code, 0);

@@ -71,6 +71,11 @@ test("a new backend gets a type of its name, which leads to it", { skip }, async
   assert.deepEqual(types, { __DEFAULT__: [true, null], rbd: [true, "rbd"], nfs: [true, "nfs"] });
 });
 
+test("A type whose name differs from a new backend's only in case is left alone", { skip }, async () => {
+  const { types } = await run(["ssd"], [], [{ name: "SSD" }]);
+  assert.deepEqual(types, { SSD: [true, null] });
+});
+
 test("a type that people deleted does not come back, unless it is the default one", { skip }, async () => {
   const { types } = await run(["rbd", "nfs"], [service("rbd"), service("nfs")], []);
   assert.deepEqual(types, { rbd: [true, "rbd"] });

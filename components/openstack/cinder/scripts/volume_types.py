@@ -45,9 +45,11 @@ def main(*backends: str) -> None:
     admin = cinder_database.connect()
     before = served(admin)
     types = volume_types.get_all_types(admin)
+    # MariaDB compares names without case.
+    by_name = {name.lower(): known for name, known in types.items()}
     for name in backends:
         # Without the default one there could be no volumes.
-        offer(admin, name, types.get(name), wanted=name not in before or name == backends[0])
+        offer(admin, name, by_name.get(name.lower()), wanted=name not in before or name == backends[0])
     for name, known in types.items():
         leads_to = known["extra_specs"].get("volume_backend_name")
         if leads_to in backends or not (leads_to in before or known["description"] == HIDDEN):

@@ -14,6 +14,8 @@ import urllib.parse
 
 from administrator import connect, log
 
+OBJECT_STORAGE = "genestack:ceph-rgw"
+
 
 def owners_of(endpoints, namespace):
     """Region -> the deployed service whose endpoints are there: `heat` for http://heat-cfn.openstack.svc:8000."""
@@ -29,12 +31,14 @@ def owners_of(endpoints, namespace):
 def main(region, namespace, user_domain, *deployed):
     identity = connect()
     domain = identity.find("domain", user_domain)
-    for service in identity.list("service"):
+    own_regions = {region, *owners_of(identity.list("endpoint"), namespace)}
+    # Object storage first: a retry could no longer tell from the other services that a former region was this cloud's.
+    for service in sorted(identity.list("service"), key=lambda one: one.get("description") != OBJECT_STORAGE):
         endpoints = identity.list("endpoint", service_id=service["id"])
         owners = owners_of(endpoints, namespace)
-        if service.get("description") == "genestack:ceph-rgw":
+        if service.get("description") == OBJECT_STORAGE:
             # It runs elsewhere, so its URLs do not identify it.
-            owners = {endpoint["region_id"]: "ceph-rgw" for endpoint in endpoints}
+            owners = {endpoint["region_id"]: "ceph-rgw" for endpoint in endpoints if endpoint["region_id"] in own_regions}
         is_deployed = any(owner in deployed for owner in owners.values())
         if is_deployed and region not in owners:
             # Whoever looks for it finds it in the old region until it is in the new one.
