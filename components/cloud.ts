@@ -15,7 +15,7 @@ import { handOverNodes } from "./install/hand-over-nodes";
 import { pullImages } from "./install/image-pull-secret";
 import { checkCeph, declareResources, registerObjectStorage } from "./install/jobs";
 import { createMonitoring } from "./install/monitoring";
-import { after, createFoundation, priorityClassName } from "./install/namespaces";
+import { after, createFoundation } from "./install/namespaces";
 import { installOperators } from "./install/operators";
 import { placePods } from "./install/place-pods";
 import { installCache, installDatabase, installQueue } from "./install/servers";
@@ -128,7 +128,7 @@ function transformations(
     ),
     handOverNodes(target, checked, declared),
     pullImages(settings),
-    placePods(settings, priorityClassName),
+    placePods(settings),
     ...(settings.footprint === "base" ? [warnOfBrokenRules] : []),
     rerunSupersededJobs(jobsOf(checked)),
     reapplyUnrecordedChanges(objects),

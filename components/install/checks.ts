@@ -12,7 +12,6 @@ import { backendFindings } from "../preflight/backends";
 import { type Finding, textOf } from "../preflight/finding";
 import { placementFindings } from "../preflight/placement";
 import { resumeAgents } from "../preflight/superseded-agents";
-import { priorityClassName } from "./namespaces";
 import { placed } from "./place-pods";
 import type { Infrastructure, Services } from "./services";
 
@@ -91,7 +90,7 @@ async function checkPlacement(
   kubectl: Kubectl,
   { transformations = [], transforms = [] }: pulumi.ComponentResourceOptions,
 ): Promise<Finding[]> {
-  const rendered = objectsOf(services).map((object) => placed(object, settings, priorityClassName));
+  const rendered = objectsOf(services).map((object) => placed(object, settings));
   const findings = await placementFindings(cluster, rendered, kubectl);
   if (findings.length === 0 || transformations.length + transforms.length === 0) return findings;
   // They run after this check, and may add the missing selectors or tolerations.

@@ -6,8 +6,12 @@ import { services } from "../../settings/services";
 import type { JsonObject, KubeObject } from "../chart";
 import { changed, pathOfPods } from "../chart/pod-fields";
 import { isObjectType } from "../production-rules";
+import { priorityClassName } from "./namespaces";
 
 type Nodes = Pick<Settings, "nodes">;
+
+/** Below this priority, a kubelet whose disk is full of instances evicts Open vSwitch and libvirt, and refuses their new pods. */
+const agentPriority = "system-node-critical";
 
 /** Roles of the nodes that a service's agents run on. Other DaemonSets are node-local proxies, needed on all of them. */
 const agentRoles: Record<string, Role[]> = Object.assign(
@@ -20,20 +24,21 @@ const agentRoles: Record<string, Role[]> = Object.assign(
  * agents are their components' business; here they get tolerations and a priority.
  */
 export const placePods =
-  (settings: Nodes, agentPriority: string): pulumi.ResourceTransformation =>
+  (settings: Nodes): pulumi.ResourceTransformation =>
   ({ type, props, opts }) =>
     isObjectType(type) && props.kind !== undefined
-      ? { props: placed(props as KubeObject, settings, agentPriority), opts }
+      ? { props: placed(props as KubeObject, settings), opts }
       : undefined;
 
-export function placed(object: KubeObject, settings: Nodes, agentPriority: string): KubeObject {
+export function placed(object: KubeObject, settings: Nodes): KubeObject {
   const path = pathOfPodSpec(object);
   if (!path) return object;
   const place = (spec: JsonObject): JsonObject => {
     if (object.kind === "DaemonSet") {
       const service = object.metadata.labels?.["app.kubernetes.io/name"] ?? "";
       const tolerations = tolerationsOf(settings, agentRoles[service] ?? roles);
-      return { priorityClassName: agentPriority, ...tolerating(spec, tolerations) };
+      const isPatched = spec.priorityClassName && spec.priorityClassName !== priorityClassName;
+      return { ...tolerating(spec, tolerations), ...(isPatched ? {} : { priorityClassName: agentPriority }) };
     }
     // Such as cinder-volume on the node that has its volume group, which may be of any role.
     if (choosesNodes(spec)) return tolerating(spec, tolerationsOf(settings, roles));

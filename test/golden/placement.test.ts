@@ -53,7 +53,7 @@ test("every pod but the node agents runs on the control plane, whoever creates i
 test("node agents and node-local proxies follow their nodes, have a priority, and roll by percentage", () => {
   const agents = pods.filter(({ object }) => object.kind === "DaemonSet");
   const placement = agents.map(({ object, spec }) => {
-    assert.equal(spec.priorityClassName, "openstack-infrastructure", object.metadata.name);
+    assert.equal(spec.priorityClassName, "system-node-critical", object.metadata.name);
     const { type, rollingUpdate } = object.spec.updateStrategy;
     if (type !== "OnDelete") assert.match(JSON.stringify(rollingUpdate), /\d0%/, object.metadata.name);
     const terms =

@@ -122,7 +122,7 @@ spec:
       dnsPolicy: ClusterFirstWithHostNet
       enableServiceLinks: false
       hostNetwork: true
-      priorityClassName: openstack-infrastructure
+      priorityClassName: system-node-critical
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch

@@ -202,7 +202,7 @@ spec:
               readOnly: true
             - mountPath: /run/ovn
               name: run
-      priorityClassName: openstack-infrastructure
+      priorityClassName: system-node-critical
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch
@@ -331,7 +331,7 @@ spec:
               name: programs
               readOnly: true
       enableServiceLinks: false
-      priorityClassName: openstack-infrastructure
+      priorityClassName: system-node-critical
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch
@@ -511,7 +511,7 @@ spec:
             - mountPath: /programs
               name: programs
               readOnly: true
-      priorityClassName: openstack-infrastructure
+      priorityClassName: system-node-critical
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch

@@ -71,7 +71,7 @@ spec:
               name: configuration
               readOnly: true
       enableServiceLinks: true
-      priorityClassName: openstack-infrastructure
+      priorityClassName: system-node-critical
       securityContext:
         runAsGroup: 99
         runAsNonRoot: true

@@ -124,7 +124,7 @@ spec:
       hostNetwork: true
       nodeSelector:
         openstack-network-node: enabled
-      priorityClassName: openstack-infrastructure
+      priorityClassName: system-node-critical
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch

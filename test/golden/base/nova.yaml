@@ -464,7 +464,7 @@ spec:
               readOnly: true
       nodeSelector:
         openstack-compute-node: enabled
-      priorityClassName: openstack-infrastructure
+      priorityClassName: system-node-critical
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch
@@ -830,7 +830,7 @@ spec:
               readOnly: true
       nodeSelector:
         openstack-compute-node: enabled
-      priorityClassName: openstack-infrastructure
+      priorityClassName: system-node-critical
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch
@@ -882,7 +882,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-libvirt-programs-788bb795e883
+                  name: nova-libvirt-programs-92d75082aac3
         - hostPath:
             path: /var/lib/libvirt/etc/secrets
             type: DirectoryOrCreate
@@ -5971,7 +5971,7 @@ metadata:
   name: nova-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-788bb795e883
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-92d75082aac3
 apiVersion: v1
 data:
   libvirt-state.sh: |
@@ -6085,6 +6085,18 @@ data:
       done
     }
 
+    # Debian's udev leaves the device to a group whose number differs between node and image, also after each upgrade of its package.
+    open_kvm() { [ ! -c /dev/kvm ] || chmod 0666 /dev/kvm; }
+
+    # QEMU inherits these.
+    set_limits() {
+      # As a process of the node. With the pod's value, the OOM killer would spare instances and kill the node's daemons.
+      echo 0 >/proc/self/oom_score_adj || true
+      # containerd 2 allows 1,024 open files, and librbd has a socket for each disk and OSD.
+      hard=$(prlimit --nofile --output HARD --noheadings)
+      prlimit --pid $$ --nofile="$((hard < 65536 ? hard : 65536)):"
+    }
+
     # In version 1 of control groups a server begins in some of its libvirtd's, and ends with the pod where these are the pod's.
     leave_groups() {
       [ ! -f /sys/fs/cgroup/cgroup.controllers ] || return 0
@@ -6125,11 +6137,14 @@ data:
       cp /usr/share/qemu/firmware/*.json /var/lib/libvirt/firmware/ 2>/dev/null || true
       # A network of libvirt's own, with a bridge and dnsmasq on the node, is of no use.
       rm -f /etc/libvirt/qemu/networks/autostart/*
-      # Debian's udev leaves the device to a group whose number differs between node and image.
-      [ ! -c /dev/kvm ] || chmod 0666 /dev/kvm
+      open_kvm
       # It stays in the pod's groups, and ends with them.
-      while sleep 60; do trim_consoles; done &
+      while sleep 60; do
+        trim_consoles
+        open_kvm
+      done &
       leave_groups
+      set_limits
       exec unshare --uts sh "$0" serve
     }
 
@@ -6178,7 +6193,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-libvirt-programs-788bb795e883
+  name: nova-libvirt-programs-92d75082aac3
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2

@@ -203,7 +203,7 @@ spec:
               name: run
       nodeSelector:
         openstack-network-node: enabled
-      priorityClassName: openstack-infrastructure
+      priorityClassName: system-node-critical
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch
@@ -334,7 +334,7 @@ spec:
       enableServiceLinks: false
       nodeSelector:
         openstack-network-node: enabled
-      priorityClassName: openstack-infrastructure
+      priorityClassName: system-node-critical
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch
@@ -532,7 +532,7 @@ spec:
               readOnly: true
       nodeSelector:
         openstack-network-node: enabled
-      priorityClassName: openstack-infrastructure
+      priorityClassName: system-node-critical
       securityContext:
         fsGroup: 0
         fsGroupChangePolicy: OnRootMismatch

@@ -121,7 +121,7 @@ spec:
       enableServiceLinks: false
       nodeSelector:
         openstack-compute-node: enabled
-      priorityClassName: openstack-infrastructure
+      priorityClassName: system-node-critical
       securityContext:
         fsGroup: 65534
         fsGroupChangePolicy: OnRootMismatch

@@ -103,7 +103,7 @@ spec:
       enableServiceLinks: false
       nodeSelector:
         openstack-compute-node: enabled
-      priorityClassName: openstack-infrastructure
+      priorityClassName: system-node-critical
       securityContext:
         fsGroup: 65534
         fsGroupChangePolicy: OnRootMismatch
@@ -644,7 +644,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-hostmonitor-programs-bb885cd7296d
+                  name: masakari-hostmonitor-programs-23f4479d132c
         - emptyDir: {}
           name: state
 ---
@@ -1812,7 +1812,7 @@ metadata:
   name: masakari-connected-py-3b29902a4fbc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-bb885cd7296d
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-23f4479d132c
 apiVersion: v1
 data:
   kubernetes_api.py: |
@@ -1905,7 +1905,8 @@ data:
     def is_missed(node: Node, now: float) -> bool:
         """Whether Kubernetes has not heard of a node for too long."""
         ready = next((one for one in node["status"].get("conditions", []) if one["type"] == "Ready"), None)
-        if ready is None or ready["status"] == "True":
+        # Only a live kubelet reports False, as when its container runtime is down. The node's instances then keep writing.
+        if ready is None or ready["status"] != "Unknown":
             return False
         return now - calendar.timegm(time.strptime(ready["lastTransitionTime"], f"{TIME}Z")) >= PATIENCE
 
@@ -2031,7 +2032,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-hostmonitor-programs-bb885cd7296d
+  name: masakari-hostmonitor-programs-23f4479d132c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-job-config

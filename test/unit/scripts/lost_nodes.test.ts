@@ -31,6 +31,8 @@ answer = lambda value: Module(json=lambda: value)
 def node(name, seconds):
     since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(now - seconds))
     ready = {"type": "Ready", "status": "Unknown" if seconds else "True", "lastTransitionTime": since}
+    if name == "without-runtime":
+        ready["status"] = "False"
     labels = {"topology.kubernetes.io/zone": "north"} if name.startswith("north") else {}
     return {"metadata": {"name": name, "labels": labels}, "status": {"conditions": [ready]}}
 
@@ -111,6 +113,15 @@ test(
     );
   },
 );
+
+test("A node whose kubelet reports that it is not ready is not lost", { skip }, async () => {
+  const said = await told({
+    nodes: { "without-runtime": 600 },
+    services: { "without-runtime": "down" },
+    hosts: { "without-runtime": {} },
+  });
+  assert.deepEqual(said, []);
+});
 
 test("Masakari is told once", { skip }, async () => {
   const said = await told({

@@ -32,7 +32,8 @@ TIME = "%Y-%m-%dT%H:%M:%S"
 def is_missed(node: Node, now: float) -> bool:
     """Whether Kubernetes has not heard of a node for too long."""
     ready = next((one for one in node["status"].get("conditions", []) if one["type"] == "Ready"), None)
-    if ready is None or ready["status"] == "True":
+    # Only a live kubelet reports False, as when its container runtime is down. The node's instances then keep writing.
+    if ready is None or ready["status"] != "Unknown":
         return False
     return now - calendar.timegm(time.strptime(ready["lastTransitionTime"], f"{TIME}Z")) >= PATIENCE
 

@@ -91,6 +91,18 @@ trim_consoles() {
   done
 }
 
+# Debian's udev leaves the device to a group whose number differs between node and image, also after each upgrade of its package.
+open_kvm() { [ ! -c /dev/kvm ] || chmod 0666 /dev/kvm; }
+
+# QEMU inherits these.
+set_limits() {
+  # As a process of the node. With the pod's value, the OOM killer would spare instances and kill the node's daemons.
+  echo 0 >/proc/self/oom_score_adj || true
+  # containerd 2 allows 1,024 open files, and librbd has a socket for each disk and OSD.
+  hard=$(prlimit --nofile --output HARD --noheadings)
+  prlimit --pid $$ --nofile="$((hard < 65536 ? hard : 65536)):"
+}
+
 # In version 1 of control groups a server begins in some of its libvirtd's, and ends with the pod where these are the pod's.
 leave_groups() {
   [ ! -f /sys/fs/cgroup/cgroup.controllers ] || return 0
@@ -131,11 +143,14 @@ CONF
   cp /usr/share/qemu/firmware/*.json /var/lib/libvirt/firmware/ 2>/dev/null || true
   # A network of libvirt's own, with a bridge and dnsmasq on the node, is of no use.
   rm -f /etc/libvirt/qemu/networks/autostart/*
-  # Debian's udev leaves the device to a group whose number differs between node and image.
-  [ ! -c /dev/kvm ] || chmod 0666 /dev/kvm
+  open_kvm
   # It stays in the pod's groups, and ends with them.
-  while sleep 60; do trim_consoles; done &
+  while sleep 60; do
+    trim_consoles
+    open_kvm
+  done &
   leave_groups
+  set_limits
   exec unshare --uts sh "$0" serve
 }
 
