@@ -111,23 +111,23 @@ export const alerts = (brokers: number) =>
       remedy: "kubectl describe pod -n {namespace} {pod}",
     },
     CronJobFailed: {
+      // A run that hangs or cannot start prevents all later ones.
       expr: `max by (cronjob) (
         kube_cronjob_status_last_schedule_time > (kube_cronjob_status_last_successful_time or kube_cronjob_created)
-        and kube_cronjob_status_active == 0)`,
+        and kube_cronjob_status_active == 0
+        or time() - kube_cronjob_status_last_schedule_time > 6 * 3600 and kube_cronjob_status_active > 0)`,
       seconds: 10,
       severity: "warning",
-      summary: "The last run of {cronjob} failed",
+      summary: "The last run of {cronjob} failed, or has not ended in six hours",
       remedy: "read the log of its pod; then: kubectl create job -n openstack --from=cronjob/{cronjob} NAME",
     },
     RestorePointOverdue: {
       expr: `max(kube_cronjob_spec_suspend{cronjob="backup-points"} == 1
-        or time() - kube_cronjob_next_schedule_time{cronjob="backup-points"} > 3600
-        or (time() - kube_cronjob_status_last_schedule_time{cronjob="backup-drill"} > 6 * 3600
-          and kube_cronjob_status_active > 0))`,
+        or time() - kube_cronjob_next_schedule_time{cronjob="backup-points"} > 3600)`,
       seconds: 60,
       severity: "warning",
-      summary: "Backups are suspended or more than an hour late, or the restore test has run for six hours",
-      remedy: "kubectl describe cronjob -n openstack backup-points backup-drill",
+      summary: "Backups are suspended or more than an hour late",
+      remedy: "kubectl describe cronjob -n openstack backup-points",
     },
     ExporterDown: {
       expr: `max by (job) (up{job=~"api|database|kubernetes|openstack|ovn|volumes"}) == 0 or absent(up{job="kubernetes"})
@@ -160,7 +160,9 @@ export const alerts = (brokers: number) =>
       remedy: "kubectl describe certificates -n openstack",
     },
     VolumeFillingUp: {
-      expr: `${volumeUsage} > 0.85`,
+      // Prometheus fills 80 % of its volume's size by design, which is 86 % of what ext4 leaves to users.
+      expr: `${volumeUsage} > 0.95 or ${volumeUsage} > 0.85 unless on (persistentvolumeclaim)
+        kubelet_volume_stats_used_bytes{persistentvolumeclaim=~"data-prometheus-.+"}`,
       // The kubelet measures only every one to two minutes.
       seconds: 0,
       severity: "warning",
