@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { attempt } from "../../lib/run";
+import { apiAs } from "../support/api";
 import { createImage, eventually, kubectl, namespace, openstack } from "../support/cloud";
 import { boot, genestack, takeBackup } from "../support/operator";
+import { nbctl } from "../support/ovn";
 
 after(async () => {
   await attempt("openstack", ["server", "delete", "--wait", "after-restore"], { timeout: 300 });
@@ -55,4 +57,25 @@ test("After a restore the next instance boots, and the orphans are listed and re
   for (const id of Object.values(orphans)) assert.ok(!remaining.includes(id), `${id} remains`);
   const tiny = await openstack("image", "show", "tiny");
   for (const id of [next, tiny.id]) assert.ok(remaining.includes(id), `${id} was removed`);
+});
+
+test("A port that was changed since the backup is reverted in OVN, and takes further changes", async (context) => {
+  const api = await apiAs();
+  const { network } = await api("network", "POST /v2.0/networks", { network: {} });
+  context.after(async () => (await apiAs())("network", `DELETE /v2.0/networks/${network.id}`));
+  const { port } = await api("network", "POST /v2.0/ports", { port: { network_id: network.id } });
+  const update = async (fields) => (await apiAs())("network", `PUT /v2.0/ports/${port.id}`, { port: fields });
+  const isEnabled = async () => (await nbctl("lsp-get-enabled", port.id)).trim() === "enabled";
+  const backup = await takeBackup();
+  for (const name of ["one", "two", "three"]) await update({ name, admin_state_up: false });
+  assert.equal(await isEnabled(), false);
+
+  await genestack("restore", backup, "--stack", "aio", "--yes");
+
+  await eventually("the port is enabled in OVN", 420, isEnabled);
+  await update({ admin_state_up: false });
+  assert.equal(await isEnabled(), false);
+  await (
+    await apiAs()
+  )("network", `DELETE /v2.0/ports/${port.id}`);
 });

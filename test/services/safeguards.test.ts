@@ -39,6 +39,19 @@ test("Bare metal nodes with another instance or state are put into maintenance",
   assert.deepEqual(held, ["deployed", "reused"]);
 });
 
+test("Neutron's changed resources get revision numbers above those in OVN", async () => {
+  const insert = "INSERT standardattributes (id, resource_type, revision_number, created_at) VALUES";
+  const ports = (...revisions) =>
+    `${insert} ${revisions.map((revision, index) => `(${index + 1}, 'ports', ${revision}, '2030-01-01')`)}`;
+  const revisions = await safeguard("neutron", ["standardattributes"], {
+    // Unchanged, changed, changed by an earlier restore, older than the backup, and deleted.
+    restored: ports(5, 5, 5, 5, 5),
+    live: ports(5, 7, 1007, 2),
+    query: "SELECT revision_number FROM standardattributes ORDER BY id",
+  });
+  assert.deepEqual(revisions, ["5", "1007", "2007", "1005", "1005"]);
+});
+
 test("The heartbeats of amphorae count as new", async () => {
   const recent = await safeguard("octavia", ["amphora_health"], {
     restored: "INSERT amphora_health (amphora_id, last_update) VALUES ('old', '2020-01-01')",

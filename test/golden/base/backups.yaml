@@ -319,7 +319,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-6880967415c8
+                      name: backup-direct-restore-programs-64b0dcb1109c
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -2272,7 +2272,7 @@ metadata:
   name: backup-before-programs-ff7eefea80b1
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-6880967415c8
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-64b0dcb1109c
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3443,6 +3443,19 @@ data:
                         "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
                     ) from None
             time.sleep(1)
+  neutron-safeguard.sql: |
+    -- OVN ignores updates with a lower revision number than its own. A higher one makes Neutron's maintenance task rewrite the resource.
+    -- The first statement is all that is possible if the current tables are lost.
+    UPDATE standardattributes SET revision_number = revision_number + 1000
+    WHERE resource_type IN ('networks', 'subnets', 'ports', 'routers', 'floatingips', 'address_groups');
+
+    UPDATE standardattributes AS restored JOIN neutron.standardattributes AS live USING (id, resource_type, created_at)
+    SET restored.revision_number = IF(
+      live.revision_number = restored.revision_number - 1000,
+      live.revision_number,
+      GREATEST(restored.revision_number, live.revision_number + 1000)
+    )
+    WHERE restored.resource_type IN ('networks', 'subnets', 'ports', 'routers', 'floatingips', 'address_groups');
   nova-safeguard.sql: |
     -- A reboot would start a second copy of an instance that has moved since the backup, on the same disks.
     UPDATE instances AS restored JOIN nova.instances AS live USING (uuid)
@@ -3813,7 +3826,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-6880967415c8
+  name: backup-direct-restore-programs-64b0dcb1109c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-7ef8496d6094
