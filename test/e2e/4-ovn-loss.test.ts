@@ -76,6 +76,16 @@ test("A repair that was interrupted after the networks is completed, once", asyn
   await assert.doesNotReject(repair({ fails: true }));
 });
 
+test("Traffic is denied by default before the sync creates any port", async () => {
+  await loseVolume();
+
+  await assert.rejects(repair({ fails: true }), JobFailed);
+
+  assert.equal((await nbctl("acl-list", "neutron_pg_drop")).match(/\) drop$/gm)?.length, 2);
+  await repair();
+  assert.deepEqual(await contents(), original);
+});
+
 test("Two repairs at the same time succeed, and create each row once", async () => {
   await loseVolume();
 

@@ -74,6 +74,7 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
 
 const syncCommand = [
   ...pythonCommand("ovn_lock.py", ovnIdentity.file),
+  ...pythonCommand("ovn_drop_group.py", ovnIdentity.file),
   `${environment}/bin/neutron-ovn-db-sync-util`,
   ...withFiles,
 ];

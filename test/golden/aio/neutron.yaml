@@ -524,6 +524,9 @@ spec:
                 - /var/lib/openstack/bin/python
                 - /programs/ovn_lock.py
                 - /etc/ovn-tls/identity.pem
+                - /var/lib/openstack/bin/python
+                - /programs/ovn_drop_group.py
+                - /etc/ovn-tls/identity.pem
                 - /var/lib/openstack/bin/neutron-ovn-db-sync-util
                 - --config-file=/etc/neutron/neutron.conf
                 - --config-file=/etc/neutron/ml2_conf.ini
@@ -734,7 +737,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: neutron-ovn-repair-programs-e4ac9d0e1f56
+                      name: neutron-ovn-repair-programs-682f709b17a0
             - emptyDir: {}
               name: state
   schedule: 2-59/5 * * * *
@@ -1828,7 +1831,7 @@ metadata:
   name: neutron-ovn-metadata-agent-ini-1eac7d869711
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-e4ac9d0e1f56
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-682f709b17a0
 apiVersion: v1
 data:
   northbound.py: |
@@ -1870,11 +1873,11 @@ data:
         transact(identity, {"op": "mutate", **GLOBAL_ROW, "mutations": mutations})
 
 
-    def transact(identity: str, operation: dict) -> dict:
-        """The result of one operation, from the first server that answers."""
+    def transact(identity: str, *operations: dict) -> dict:
+        """The result of the first operation, from the first server that answers."""
         for server in os.environ["OS_OVN__OVN_NB_CONNECTION"].split(","):
             try:
-                answer = send(server, identity, operation)
+                answer = send(server, identity, *operations)
             except OSError as error:
                 print(f"{server}: {error}", flush=True)
                 continue
@@ -1885,14 +1888,14 @@ data:
         sys.exit("no replica of OVN's northbound database responds")
 
 
-    def send(server: str, identity: str, operation: dict) -> dict:
+    def send(server: str, identity: str, *operations: dict) -> dict:
         """https://www.rfc-editor.org/rfc/rfc7047#section-4.1.3"""
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         # Servers and clients trust whoever has the same key and certificate, whatever the name.
         tls.check_hostname = False
         tls.load_verify_locations(identity)
         tls.load_cert_chain(identity)
-        request = {"id": 0, "method": "transact", "params": ["OVN_Northbound", operation]}
+        request = {"id": 0, "method": "transact", "params": ["OVN_Northbound", *operations]}
         address = urllib.parse.urlsplit(server.replace(":", "://", 1))
         connection = socket.create_connection((address.hostname, address.port), timeout=30)
         with connection, tls.wrap_socket(connection) as stream:
@@ -1944,6 +1947,40 @@ data:
       export "$variable=$found"
     done
     exec "$@"
+  ovn_drop_group.py: |
+    """Creates the port group that denies all traffic by default, if OVN has lost it, and then runs Neutron's sync.
+
+    The sync creates the ports before the ACLs. Until then, instances would be reachable whatever their security groups say.
+
+    Usage: ovn_drop_group.py IDENTITY COMMAND...    IDENTITY: key and certificate for OVN's databases
+    """
+
+    import os
+    import sys
+
+    import northbound
+
+    GROUP = "neutron_pg_drop"
+    DIRECTIONS = {"inport": "from-lport", "outport": "to-lport"}
+
+
+    def insert_acl(field: str, direction: str) -> dict:
+        """As Neutron's API creates it when it starts, so that the sync keeps it."""
+        row = {"priority": 1001, "direction": direction, "match": f"{field} == @{GROUP} && ip", "action": "drop"}
+        return {"op": "insert", "table": "ACL", "uuid-name": field, "row": row}
+
+
+    def main(identity: str, *command: str) -> None:
+        select = {"op": "select", "table": "Port_Group", "where": [["name", "==", GROUP]], "columns": ["name"]}
+        if not northbound.transact(identity, select)["rows"]:
+            row = {"name": GROUP, "acls": ["set", [["named-uuid", field] for field in DIRECTIONS]]}
+            acls = [insert_acl(field, direction) for field, direction in DIRECTIONS.items()]
+            northbound.transact(identity, *acls, {"op": "insert", "table": "Port_Group", "row": row})
+        os.execvp(command[0], command)
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
   ovn_lock.py: |
     """Runs one OVN sync at a time. A restore and the scheduled repair would otherwise create and delete the same rows.
 
@@ -2070,7 +2107,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-ovn-repair-programs-e4ac9d0e1f56
+  name: neutron-ovn-repair-programs-682f709b17a0
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-a8d70d242b99

@@ -152,6 +152,6 @@ test("the sync after a restore is told which restore it is for", () => {
   const { command } = valuesOf({ backups: { restoreOf: () => "point" } }).jobs!["ovn-sync"]!;
   assert.match(
     command.join(" "),
-    /ovn_sync\.py \S+identity\.pem point \S+ \S+ovn_lock\.py \S+ \S+neutron-ovn-db-sync-util /,
+    /ovn_sync\.py \S+identity\.pem point \S+ \S+ovn_lock\.py \S+ \S+ \S+ovn_drop_group\.py \S+ \S+neutron-ovn-db-sync-util /,
   );
 });

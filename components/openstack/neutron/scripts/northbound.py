@@ -36,11 +36,11 @@ def mutate_external_ids(identity: str, deleted: list, inserted: list) -> None:
     transact(identity, {"op": "mutate", **GLOBAL_ROW, "mutations": mutations})
 
 
-def transact(identity: str, operation: dict) -> dict:
-    """The result of one operation, from the first server that answers."""
+def transact(identity: str, *operations: dict) -> dict:
+    """The result of the first operation, from the first server that answers."""
     for server in os.environ["OS_OVN__OVN_NB_CONNECTION"].split(","):
         try:
-            answer = send(server, identity, operation)
+            answer = send(server, identity, *operations)
         except OSError as error:
             print(f"{server}: {error}", flush=True)
             continue
@@ -51,14 +51,14 @@ def transact(identity: str, operation: dict) -> dict:
     sys.exit("no replica of OVN's northbound database responds")
 
 
-def send(server: str, identity: str, operation: dict) -> dict:
+def send(server: str, identity: str, *operations: dict) -> dict:
     """https://www.rfc-editor.org/rfc/rfc7047#section-4.1.3"""
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     # Servers and clients trust whoever has the same key and certificate, whatever the name.
     tls.check_hostname = False
     tls.load_verify_locations(identity)
     tls.load_cert_chain(identity)
-    request = {"id": 0, "method": "transact", "params": ["OVN_Northbound", operation]}
+    request = {"id": 0, "method": "transact", "params": ["OVN_Northbound", *operations]}
     address = urllib.parse.urlsplit(server.replace(":", "://", 1))
     connection = socket.create_connection((address.hostname, address.port), timeout=30)
     with connection, tls.wrap_socket(connection) as stream:
