@@ -47,6 +47,16 @@ after(async () => {
   await kubectl("delete", "secret", objectStore.secret, "-n", namespace);
 });
 
+test("An image of unknown size that is larger than the API's memory limit is stored in S3", async () => {
+  const upload = "image create --disk-format=raw --container-format=bare --format=value --column=id large";
+  const id = (
+    await run("sh", ["-ec", `head -c 1500M /dev/zero | openstack ${upload}`], { timeout: 600 })
+  ).trim();
+  const { status, stores, size } = await api("image", `GET /v2/images/${id}`);
+  await api("image", `DELETE /v2/images/${id}`);
+  assert.deepEqual([status, stores, size], ["active", "s3", 1500 << 20]);
+});
+
 test("After a rotation of the S3 keys, the manual's command makes the images readable again", async () => {
   assert.deepEqual(await download(), data);
   await applySecret(await store.rotateKeys({ escaped: true }));

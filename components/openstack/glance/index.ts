@@ -13,7 +13,14 @@ import {
 import { type Claim, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { keyManager, keyManagerClient } from "../../service/key-manager";
-import { environment, noClients, portBehindProxy, pythonCommand } from "../../service/program";
+import {
+  environment,
+  noClients,
+  portBehindProxy,
+  PROGRAMS,
+  programs,
+  pythonCommand,
+} from "../../service/program";
 import { seed } from "../../service/seed";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { together } from "../../service/storage";
@@ -84,25 +91,27 @@ const port = endpoints.api.port;
 const requestsPerWorker = 64;
 
 /** Until 2026.1. Under uWSGI, older releases break chunked uploads, snapshots among them. */
-const standalone: Workload = {
+const standalone = (usesS3: boolean): Workload => ({
   command: () =>
     pythonCommand(
       "auth_middleware.py",
+      ...(usesS3 ? [`${PROGRAMS}/glance_s3.py`] : []),
       `${environment}/bin/glance-api`,
       "--config-file",
       "/etc/glance/glance-api.conf",
     ),
   port,
   portOption: "bind_port",
-};
+});
 
 /** A transfer may take hours, and its client may pause. */
-const underUwsgi = wsgi("glance.wsgi.api:application=", { port, threads: requestsPerWorker }, [
-  "--set=reads-chunks=true",
-  "--harakiri=0",
-  "--socket-timeout=900",
-  "--chunked-input-timeout=900",
-]);
+const underUwsgi = (usesS3: boolean): Workload =>
+  wsgi(usesS3 ? "glance_s3:load" : "glance.wsgi.api:application=", { port, threads: requestsPerWorker }, [
+    "--set=reads-chunks=true",
+    "--harakiri=0",
+    "--socket-timeout=900",
+    "--chunked-input-timeout=900",
+  ]);
 
 export function glance({
   release = "",
@@ -144,6 +153,7 @@ export function glance({
   checkLocationsHidden(stores, options, policies);
   const acceptsLocations = directSnapshots && showsDirectUrl(stores, options);
   const keepsFiles = Object.values(stores).some(({ type }) => type === "file");
+  const usesS3 = Object.values(stores).some(({ type }) => type === "s3");
   const claims: Record<string, Claim> = keepsFiles ? { images: storage } : {};
   // No certificate has the address of a pod, so they speak to each other behind their proxies then.
   const peerPort = internalTls ? portBehindProxy(port) : port;
@@ -163,7 +173,7 @@ export function glance({
     limits,
     workloads: {
       api: {
-        ...(isStandalone ? standalone : underUwsgi),
+        ...(isStandalone ? standalone(usesS3) : underUwsgi(usesS3)),
         requests: (workers) => requestsPerWorker * workers,
         health: "/healthcheck",
         stateless: true,
@@ -174,7 +184,11 @@ export function glance({
         leave: noClients(port),
         ...(keepsFiles || peerPort === port ? {} : { peerPort }),
         env: [...(env ?? []), ...(keepsFiles ? [] : ownAddress(peerPort))],
-        volumes: { ...volumes, ...(keepsFiles ? imageVolume : {}) },
+        volumes: {
+          ...volumes,
+          ...(keepsFiles ? imageVolume : {}),
+          ...(usesS3 && { programs: programs("glance_s3.py") }),
+        },
       },
     },
     ...(acceptsLocations && {

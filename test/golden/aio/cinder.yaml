@@ -470,6 +470,8 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: OS_DEFAULT__BACKUP_MANAGER
+              value: cinder_backup.BackupManager
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -593,7 +595,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-volume-files-programs-aeab53ee594d
+                  name: cinder-backup-programs-c32c1a399c34
         - emptyDir: {}
           name: state
         - name: volumes-files
@@ -2680,6 +2682,159 @@ metadata:
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
   name: cinder-api-programs-2902ed5a808b
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-backup-programs-c32c1a399c34
+apiVersion: v1
+data:
+  cinder_backup.py: |
+    """The manager of cinder-backup, with a bound on its memory.
+
+    The posix, S3 and Swift drivers keep a hash of every block of a volume in memory. With their blocks of 32 KiB, that takes about
+    10 MiB for each GiB of the volume.
+    """
+
+    from typing import Any
+
+    from cinder import utils
+    from cinder.backup import manager
+    from cinder.backup.chunkeddriver import ChunkedBackupDriver
+    from cinder.objects import Backup
+
+    MAX_HASHES = 1 << 18
+
+    backup_volume = ChunkedBackupDriver.backup
+    read_parent_hashes = ChunkedBackupDriver._read_sha256file
+
+
+    def backup_with_larger_blocks(driver: ChunkedBackupDriver, backup: Backup, *rest: Any, **options: Any) -> Any:
+        """Each operation has a driver of its own. Its chunk size must stay a multiple of the block size."""
+        while (backup.size << 30) > MAX_HASHES * driver.sha_block_size_bytes:
+            if driver.chunk_size_bytes % (2 * driver.sha_block_size_bytes):
+                break
+            driver.sha_block_size_bytes *= 2
+        return backup_volume(driver, backup, *rest, **options)
+
+
+    def adopt_parent_block_size(driver: ChunkedBackupDriver, parent: Backup) -> dict[str, Any]:
+        """An incremental backup fails if its block size is not its parent's."""
+        hashes = read_parent_hashes(driver, parent)
+        if driver.chunk_size_bytes % hashes["chunk_size"] == 0:
+            driver.sha_block_size_bytes = hashes["chunk_size"]
+        return hashes
+
+
+    ChunkedBackupDriver.backup = backup_with_larger_blocks
+    ChunkedBackupDriver._read_sha256file = adopt_parent_block_size
+
+
+    class BackupManager(manager.BackupManager):
+        # Before 2026.1, backup_max_operations limits the request for a backup, but not its transfer.
+        if not hasattr(manager.BackupManager.continue_backup, "__wrapped__"):
+            continue_backup = utils.limit_operations(manager.BackupManager.continue_backup)
+  cinder_nfs.py: |
+    """Cinder's driver for volumes that are files, which loses nothing of a volume that is cloned or backed up while a server has it.
+
+    The driver makes a snapshot for that, and has Nova merge the server's files when it deletes it. It takes 90 % of progress for
+    Nova's word that it is done. But a snapshot that Nova has just made is at 90 % already: the driver would delete the server's
+    files before Nova has read them.
+    """
+
+    from cinder.context import RequestContext
+    from cinder.objects import Snapshot
+    from cinder.volume.drivers import nfs
+
+
+    class NfsDriver(nfs.NfsDriver):
+        def _nova_assisted_vol_snap_delete(self, context: RequestContext, snapshot: Snapshot, delete_info: dict) -> None:
+            snapshot.progress = "0%"
+            snapshot.save()
+            super()._nova_assisted_vol_snap_delete(context, snapshot, delete_info)
+  connected.py: |
+    """Tells whether the processes of this container are connected to a server, from what the kernel knows.
+
+    A process that takes its work from a queue has no port to ask. Nothing is asked of it, nor of the server, when all is well.
+
+    Usage: connected.py ready HOST PORT   succeeds while there is a connection to the port
+           connected.py alive HOST PORT   fails while there is none although the server answers: a restart would help then,
+                                          and not while the server is away
+    """
+
+    import os
+    import socket
+    import sys
+
+    ESTABLISHED = "01"
+
+
+    def sockets_to(port):
+        """Inodes of the established connections to a port of any address, in this network namespace."""
+        for table in ("/proc/net/tcp", "/proc/net/tcp6"):
+            try:
+                with open(table) as lines:
+                    next(lines)
+                    for line in lines:
+                        _, _, remote, state, *_, inode = line.split()[:10]
+                        if state == ESTABLISHED and int(remote.split(":")[1], 16) == port:
+                            yield inode
+            except FileNotFoundError:
+                # A kernel without IPv6.
+                continue
+
+
+    def own_sockets():
+        """Inodes of the sockets of this container's processes, where it shares the node's processes or not."""
+        mine = group_of("self")
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            try:
+                if group_of(process) != mine:
+                    continue
+                for descriptor in os.listdir(f"/proc/{process}/fd"):
+                    target = os.readlink(f"/proc/{process}/fd/{descriptor}")
+                    if target.startswith("socket:["):
+                        yield target[len("socket:[") : -1]
+            except (FileNotFoundError, PermissionError, ProcessLookupError):
+                # It has ended meanwhile, or is another user's.
+                continue
+
+
+    def group_of(process):
+        with open(f"/proc/{process}/cgroup") as file:
+            return file.read()
+
+
+    def connected(port):
+        return not set(sockets_to(port)).isdisjoint(own_sockets())
+
+
+    def answers(host, port):
+        try:
+            socket.create_connection((host, port), timeout=5).close()
+            return True
+        except OSError:
+            return False
+
+
+    def main(question, host, port):
+        port = int(port)
+        if connected(port):
+            return
+        if question == "ready" or answers(host, port):
+            sys.exit(f"no connection to {host}:{port}")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-backup-programs-c32c1a399c34
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-5a7a7930b199
