@@ -108,7 +108,8 @@ const authorityObject = (name: string, { kind, namespace }: IssuerPlace) => ({
   },
   spec: {
     ...{ isCA: true, commonName: `Genestack ${name}`, secretName: name, duration: years(10) },
-    privateKey: { algorithm: "ECDSA", size: 256 },
+    // Since 1.18, cert-manager would otherwise replace the key on renewal, which no client would trust.
+    privateKey: { algorithm: "ECDSA", size: 256, rotationPolicy: "Never" },
     issuerRef: { group: "cert-manager.io", kind, name: `${name}-self` },
   },
 });

@@ -23,6 +23,7 @@ spec:
     name: authority-self
   privateKey:
     algorithm: ECDSA
+    rotationPolicy: Never
     size: 256
   secretName: authority
 ---
