@@ -15,9 +15,9 @@ const filled = ["backup-key", "nova-node-certificates", "ovn-tls"];
 const step = (text: string) => blockWith("docs/credentials.md", text).replace("--stack base", "--stack aio");
 
 test("Updates stop without the Secrets that Jobs fill, until these Jobs are deleted", async () => {
-  const password = await secret("database-glance");
+  const password = await secret("glance-database");
   const old = await Promise.all(filled.map(secret));
-  await kubectl("delete", "secrets", "-n", namespace, ...filled, "database-glance");
+  await kubectl("delete", "secrets", "-n", namespace, ...filled, "glance-database");
 
   const { code, stdout } = await pulumi(["up", "--yes", "--skip-preview", "--refresh"]);
 
@@ -30,7 +30,7 @@ test("Updates stop without the Secrets that Jobs fill, until these Jobs are dele
 
   await follow(step("JOB").replace("JOB", [...new Set(jobs)].join(" ")));
 
-  assert.deepEqual(await secret("database-glance"), password);
+  assert.deepEqual(await secret("glance-database"), password);
   for (const [index, name] of filled.entries()) {
     const current = await secret(name);
     assert.deepEqual(Object.keys(current), Object.keys(old[index]));
