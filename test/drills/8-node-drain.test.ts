@@ -182,6 +182,7 @@ test("A restore does not start a second copy of an instance that has moved since
   const steps = ["virsh", "unlock"].map((text) => blockWith("docs/orphans.md", text));
   await follow(...steps.map((step) => step.replace("=NODE", `=${host}`).replaceAll("INSTANCE", moved.id)));
 
+  await eventually("the reboot has ended", 300, async () => !(await record())["OS-EXT-STS:task_state"]);
   assert.equal((await untilActive(api, moved.id)).host, node);
   assert.deepEqual([await copies(), await ssh(moved, "cat /written")], [1, "kept"]);
 });
