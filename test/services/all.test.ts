@@ -65,6 +65,7 @@ const collections: Record<Exclude<ServiceName, "ceilometer" | "horizon" | "skyli
       image_id: clusterImage,
       external_network_id: "external",
       flavor_id: "m1.tiny",
+      master_flavor_id: "m1.tiny",
     }),
   },
   ironic: { path: "/v1/nodes", item: (name) => ({ name, driver: "fake-hardware" }) },
@@ -138,13 +139,16 @@ test("Ceilometer tells Gnocchi of a new volume", async () => {
   await run("openstack", ["volume", "delete", id]);
 });
 
-test("Each runs at the release of the table or of genestack:release, as its pods say", async () => {
+test("Each runs at the release of the table or of the settings, as its pods say", async () => {
   const found: { name: string; release?: string }[] = JSON.parse(
     await run("genestack", ["versions", "--stack", "aio", "--json"]),
   );
   const releases = found.flatMap(({ name, release }) => (release ? [[name, release]] : []));
-  const { release } = await settingsOf("aio");
-  const expected = Object.entries(versions).map(([name, byDefault]) => [name, release || byDefault]);
+  const settings = await settingsOf("aio");
+  const expected = Object.entries(versions).map(([name, byDefault]) => [
+    name,
+    settings[name].release || settings.release || byDefault,
+  ]);
   assert.deepEqual(Object.fromEntries(releases), Object.fromEntries(expected));
 });
 
