@@ -46,10 +46,13 @@ export function withImports(programs: string[]): string[] {
   return [...all];
 }
 
-/** For the applications that 96358fd loaded with `--module`: a patch that copies that command needs the variable. */
-export const importable = (program: string) => ({
+/**
+ * Lets Python import these modules by name: a driver that an option names, or an application that 96358fd loaded with
+ * `--module`, since a patch may copy that command.
+ */
+export const importable = (...modules: string[]) => ({
   env: [{ name: "PYTHONPATH", value: PROGRAMS }],
-  volumes: { programs: programs(program) },
+  volumes: { programs: programs(...modules) },
 });
 
 /** The volume with programs, for pods that are no service's own. */

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { anySize } from "../../../lib/quantities";
 import { labels, objectName } from "../../chart/name-settings";
 import { environmentName, type Configuration, type Groups } from "../../service/configuration";
-import { PROGRAMS } from "../../service/program";
+import { importable } from "../../service/program";
 import { type Access, ceph, cephPool } from "../../service/storage";
 import type { EnvValues } from "../../service/values";
 
@@ -182,10 +182,7 @@ const filesDriver = {
   nas_secure_file_operations: "false",
 };
 
-const ownDriver = {
-  env: [{ name: "PYTHONPATH", value: PROGRAMS }],
-  volumes: { programs: { path: PROGRAMS, files: ["cinder_nfs.py"] } },
-} satisfies Access;
+const ownDriver = importable("cinder_nfs.py");
 
 /** The driver for NFS, which takes the volume that is there already for the mounted share. */
 function files(name: string, size: string): Pick<Backend, "options" | "access"> {

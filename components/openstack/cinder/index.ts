@@ -10,7 +10,7 @@ import { helperPath, helperVolume } from "../../service/helpers";
 import type { InstallContext } from "../../service/install-context";
 import { keyManager, keyManagerClient } from "../../service/key-manager";
 import { keysRules } from "../../service/keys";
-import { environment, PROGRAMS, programs, pythonCommand } from "../../service/program";
+import { environment, importable, pythonCommand } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { serviceClean } from "../../service/service-clean";
 import { greenPool, locksInDatabase, serviceDomain, shutdownTimeout } from "../../service/shared-config";
@@ -126,10 +126,7 @@ const volumeService = (name: string, { access, secrets = [], cachesImages }: Bac
 
 /** Backups attach the volumes of all backends. */
 function backupService(access: Access): Workload {
-  const ownManager = {
-    env: [{ name: "PYTHONPATH", value: PROGRAMS }],
-    volumes: { programs: programs(...(access.volumes?.programs?.files ?? []), "cinder_backup.py") },
-  };
+  const ownManager = importable(...(access.volumes?.programs?.files ?? []), "cinder_backup.py");
   return worker("backup", 60, together([access, ownManager]), [
     // Where it shares the node's network, the node's name would be its own otherwise.
     { name: environmentName("DEFAULT", "host"), field: "metadata.name" },
