@@ -9,6 +9,8 @@ export interface QueueAccountArgs {
   queue: Queue;
   /** User that logs in, and virtual host. */
   user: string;
+  /** Regular expression for the queues that a process names anew at each start. They expire once unused. Default: none. */
+  perProcessQueues?: string;
 }
 
 /**
@@ -63,6 +65,7 @@ export class QueueAccount extends pulumi.ComponentResource {
     const permission = register("permission", make.permission, [vhost, login]);
     const policy = register("policy", make.policy, [vhost]);
     const notifying = make.notifying ? [register("notifying", make.notifying, [login])] : [];
+    if (make.expiry) register("expiry", make.expiry, [vhost]);
     this.ready = [vhost, login, permission, policy, ...notifying];
     this.registerOutputs({ secretName: this.secretName, version });
   }
@@ -71,10 +74,14 @@ export class QueueAccount extends pulumi.ComponentResource {
 /** Of each queue: the oldest go, so that no broker's disk fills while nobody reads. */
 const notificationsLimit = { "max-length-bytes": 128 * 2 ** 20, overflow: "drop-head" };
 
+/** Milliseconds without a consumer, as for oslo.messaging's reply and fanout queues. */
+const expires = 30 * 60_000;
+
 /** The objects that the topology operator turns into calls of the management API. */
 export function accountObjects(args: QueueAccountArgs, secretName: string, labels: Record<string, string>) {
-  const { queue, user } = args;
+  const { queue, user, perProcessQueues } = args;
   const { notifications } = queue;
+  const definition = { "delivery-limit": 20, ...(user === notifications ? notificationsLimit : {}) };
   const object = (kind: string, name: string, spec: object): KubeObject => ({
     apiVersion: "rabbitmq.com/v1beta1",
     kind,
@@ -101,7 +108,18 @@ export function accountObjects(args: QueueAccountArgs, secretName: string, label
       vhost: user,
       pattern: ".*",
       applyTo: "quorum_queues",
-      definition: { "delivery-limit": 20, ...(user === notifications ? notificationsLimit : {}) },
+      definition,
+    }),
+    ...(perProcessQueues && {
+      // A queue has one policy only: the one with the highest priority.
+      expiry: object("Policy", `${user}-expiry`, {
+        name: "expiry",
+        vhost: user,
+        pattern: perProcessQueues,
+        applyTo: "quorum_queues",
+        priority: 1,
+        definition: { ...definition, expires },
+      }),
     }),
     ...(notifications && notifications !== user
       ? {

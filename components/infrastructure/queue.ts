@@ -54,7 +54,8 @@ export class Queue extends pulumi.ComponentResource {
    * A user with a virtual host of its own, of the same name. Whatever depends on the account starts when broker,
    * vhost, user, permission and policy are ready.
    */
-  account(user: string, opts?: pulumi.ComponentResourceOptions): QueueAccount {
-    return new QueueAccount(`${this.name}-${user}`, { queue: this, user }, { parent: this, ...opts });
+  account(user: string, opts?: pulumi.ComponentResourceOptions, perProcessQueues?: string): QueueAccount {
+    const args = { queue: this, user, perProcessQueues };
+    return new QueueAccount(`${this.name}-${user}`, args, { parent: this, ...opts });
   }
 }

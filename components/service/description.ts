@@ -24,6 +24,8 @@ export interface ServiceDescription<Options = Configuration> {
   databases: Record<string, string | DatabaseOption | null>;
   /** Whether it sends or takes messages. Default: false. */
   messaging?: boolean;
+  /** Regular expression for RPC queues with a random ID in their names, which oslo.messaging never deletes. Default: none. */
+  perProcessQueues?: string;
   /** Whether it keeps answers in the cache (oslo.cache). Default: false. */
   caching?: boolean;
   /** Libraries that all others use, and whose options it does not know. */

@@ -228,10 +228,10 @@ export class OpenStackService extends pulumi.ComponentResource {
   }
 
   private createAccounts(description: ServiceDescription, args: OpenStackServiceArgs) {
-    const { name, databases, messaging } = description;
+    const { name, databases, messaging, perProcessQueues } = description;
     const names = Object.keys(databases);
     const database = names.length > 0 ? args.database.account(name, names, { parent: this }) : undefined;
-    const queue = messaging ? args.queue.account(name, { parent: this }) : undefined;
+    const queue = messaging ? args.queue.account(name, { parent: this }, perProcessQueues) : undefined;
     const identity =
       args.keystone && hasUser(description) ? this.createPassword(name, "keystone", args) : undefined;
     return {

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { definitions } from "../../components/openstack/definitions";
 import { eventually, kubectl, kubectlJson, namespace } from "../support/cloud";
+import { abandonedQueues } from "../support/queues";
 
 /* The first process of a container ignores SIGTERM unless it has a handler. Each rollout and drain then waits for SIGKILL. */
 
@@ -49,6 +50,13 @@ for (const service of ["ovn", ...definitions.map(({ name }) => name)].reverse())
     });
     assert.deepEqual(killed.flat(), []);
   });
+
+test("The queues that the stopped processes left behind expire", async () => {
+  await eventually("every RPC queue has a consumer or an expiry", 120, async () => {
+    assert.deepEqual(await abandonedQueues(), []);
+    return true;
+  });
+});
 
 test("The metadata agent's pod reaps daemons that have exited", async () => {
   const exec = ["exec", "-n", namespace, "daemonset/neutron-metadata-agent", "-c", "metadata-agent", "--"];

@@ -43,3 +43,29 @@ export async function queuesHaveReplicas(count: number, broker: string): Promise
   );
   return true;
 }
+
+/** RPC queues that have no consumer and never expire. */
+export async function abandonedQueues(): Promise<string[]> {
+  const list = `for v in $(rabbitmqctl -q list_vhosts --no-table-headers); do
+    rabbitmqctl -q list_queues -p $v --no-table-headers name consumers arguments effective_policy_definition
+  done`;
+  const output = await kubectl(
+    "exec",
+    "-n",
+    namespace,
+    "queue-server-0",
+    "-c",
+    "rabbitmq",
+    "--",
+    "sh",
+    "-c",
+    list,
+  );
+  assert.match(output, /^conductor\t[1-9]/m);
+  return output
+    .split("\n")
+    .map((line) => line.split("\t"))
+    .filter(([, consumers, ...options]) => consumers === "0" && !options.join().includes("expires"))
+    .map(([name]) => name!)
+    .filter((name) => !name.includes("notifications."));
+}

@@ -111,6 +111,7 @@ export function heat({
     databases: { heat: "database" },
     hasSecretContext: true,
     messaging: true,
+    perProcessQueues: "^(engine_worker|heat-engine-listener)[.]",
     clients,
     trustee: "trustee",
     workloads: {

@@ -69,6 +69,7 @@ export function magnum({
     databases: { magnum: "database" },
     hasSecretContext: true,
     messaging: true,
+    perProcessQueues: "^magnum-conductor[.]",
     clients: ["keystone_auth"],
     workloads: {
       // It looks up the project of a new quota with keystoneclient, which would use the public URL.

@@ -3725,6 +3725,33 @@ spec:
     name: heat
   vhost: heat
 ---
+# kubernetes:rabbitmq.com/v1beta1:Policy queue-heat-expiry
+apiVersion: rabbitmq.com/v1beta1
+kind: Policy
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-expiry
+  namespace: openstack
+spec:
+  applyTo: quorum_queues
+  definition:
+    delivery-limit: 20
+    expires: 1800000
+  name: expiry
+  pattern: ^(engine_worker|heat-engine-listener)[.]
+  priority: 1
+  rabbitmqClusterReference:
+    name: queue
+  vhost: heat
+---
 # kubernetes:rabbitmq.com/v1beta1:Policy queue-heat-policy
 apiVersion: rabbitmq.com/v1beta1
 kind: Policy

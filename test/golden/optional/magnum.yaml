@@ -2306,6 +2306,33 @@ spec:
     name: magnum
   vhost: magnum
 ---
+# kubernetes:rabbitmq.com/v1beta1:Policy queue-magnum-expiry
+apiVersion: rabbitmq.com/v1beta1
+kind: Policy
+metadata:
+  annotations:
+    pulumi.com/deletionPropagationPolicy: background
+    pulumi.com/waitFor: condition=Ready
+  labels:
+    app.kubernetes.io/component: queue
+    app.kubernetes.io/instance: magnum
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: magnum
+    app.kubernetes.io/part-of: genestack
+  name: magnum-expiry
+  namespace: openstack
+spec:
+  applyTo: quorum_queues
+  definition:
+    delivery-limit: 20
+    expires: 1800000
+  name: expiry
+  pattern: ^magnum-conductor[.]
+  priority: 1
+  rabbitmqClusterReference:
+    name: queue
+  vhost: magnum
+---
 # kubernetes:rabbitmq.com/v1beta1:Policy queue-magnum-policy
 apiVersion: rabbitmq.com/v1beta1
 kind: Policy
