@@ -153,11 +153,12 @@ export const alerts = (brokers: number) =>
       remedy: "kubectl get gateways,httproutes -n openstack",
     },
     CertificateExpiring: {
-      expr: "min by (service) (probe_ssl_earliest_cert_expiry) - time() < 14 * 86400",
+      expr: `min by (service) (probe_ssl_earliest_cert_expiry or envoy_cluster_ssl_certificate_expiration_unix_time_seconds)
+        - time() < 14 * 86400`,
       seconds: 30,
       severity: "warning",
       summary: "The certificate of {service} expires in less than 14 days",
-      remedy: "kubectl describe certificates -n openstack",
+      remedy: "kubectl describe certificates -n openstack; docs/tls.md",
     },
     VolumeFillingUp: {
       // Prometheus fills 80 % of its volume's size by design, which is 86 % of what ext4 leaves to users.

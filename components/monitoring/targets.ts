@@ -4,6 +4,12 @@ import type { MonitoringArgs } from "./monitoring";
 import { customResource, podsOf } from "./objects";
 import { measuredServices } from "./openstack-exporter";
 
+/** Selects what Prometheus needs of Envoy's statistics: responses by route, and the expiry of its xDS certificate. */
+export const envoyStatistics = [
+  String.raw`^cluster\.httproute/[^.]+\.upstream_rq_(\d{3}|time)$`,
+  String.raw`^cluster\.xds_cluster\.ssl\.certificate\.xds_certificate\.`,
+].join("|");
+
 /** What Prometheus reads. The name of each is the label `job` of its metrics. */
 export function scrapeTargets(args: MonitoringArgs): KubeObject[] {
   const { database, queue, neutron } = args;
@@ -30,12 +36,18 @@ export function scrapeTargets(args: MonitoringArgs): KubeObject[] {
     podMonitor("gateway", args, args.operatorNamespace, podsOf("envoy", "proxy"), {
       port: "metrics",
       path: "/stats/prometheus",
-      params: { filter: [String.raw`^cluster\.httproute/[^.]+\.upstream_rq_(\d{3}|time)$`] },
+      params: { filter: [envoyStatistics] },
       metricRelabelings: [
         {
           sourceLabels: ["envoy_cluster_name"],
           regex: "httproute/[^/]+/([a-z]+)-.*",
           targetLabel: "service",
+        },
+        {
+          sourceLabels: ["envoy_cluster_name"],
+          regex: "xds_cluster",
+          targetLabel: "service",
+          replacement: "envoy-gateway",
         },
       ],
     }),
