@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import { metrics } from "../../components/openstack/octavia/metrics";
 import { run } from "../../lib/run";
-import { kubectl, namespace, sql, startJob } from "../support/cloud";
+import { endpoints, eventually, kubectl, namespace, sql, startJob } from "../support/cloud";
+import { headersOf } from "../support/services";
 
 const ago = (days: number) => `UTC_TIMESTAMP() - INTERVAL ${days} DAY`;
 
@@ -57,6 +59,23 @@ test("A purge deletes only what is older than its age", { concurrency: true }, a
     }),
   );
   await Promise.all(tests);
+});
+
+test("Zaqar's CronJob removes expired messages from their queue, and keeps the others", async () => {
+  const queue = `${(await endpoints()).zaqar}/v2/queues/expiring`;
+  const headers = { ...(await headersOf()), "client-id": randomUUID() };
+  const get = async (path: string) => (await (await fetch(`${queue}/${path}`, { headers })).json()).messages;
+  const messages = [60, 60, 3600].map((ttl) => ({ ttl, body: "" }));
+  await fetch(`${queue}/messages`, { method: "POST", headers, body: JSON.stringify({ messages }) });
+  try {
+    assert.equal((await get("stats")).total, 3);
+    await eventually("two have expired", 90, async () => (await get("messages?echo=true")).length === 1);
+    await startJob("zaqar-gc", "expired-zaqar");
+    await eventually("their IDs are gone", 180, async () => (await get("stats")).total === 1);
+  } finally {
+    await fetch(queue, { method: "DELETE", headers });
+    await kubectl("delete", "job", "-n", namespace, "expired-zaqar", "--ignore-not-found");
+  }
 });
 
 test("Octavia's schema answers the exporter's query", async () => {

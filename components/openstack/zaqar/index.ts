@@ -5,7 +5,7 @@ import { environmentName } from "../../service/configuration";
 import { type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { databaseTls } from "../../service/internal-tls";
-import { environment, importable, PROGRAMS } from "../../service/program";
+import { environment, importable, PROGRAMS, pythonCommand } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { type Valkey, valkey, type ValkeyArgs } from "../../service/valkey";
 import type { EnvValues } from "../../service/values";
@@ -87,6 +87,14 @@ export function zaqar(args: ZaqarSurroundings) {
       "db-sync": {
         command: program(`${environment}/bin/zaqar-sql-db-manage`, "upgrade", "head"),
         env: stores,
+      },
+    },
+    cronJobs: {
+      gc: {
+        schedule: "*/15 * * * *",
+        command: program(...pythonCommand("zaqar_gc.py")),
+        env: stores,
+        usesKeystone: false,
       },
     },
     secrets: { ...store.secrets, "signed-url": "password" },

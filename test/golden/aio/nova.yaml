@@ -808,7 +808,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-libvirt-programs-2e9b6426f1da
+                  name: nova-libvirt-programs-5fe7e9494fdc
         - hostPath:
             path: /var/lib/libvirt/etc/secrets
             type: DirectoryOrCreate
@@ -5708,7 +5708,7 @@ metadata:
   name: nova-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-2e9b6426f1da
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-5fe7e9494fdc
 apiVersion: v1
 data:
   libvirt-state.sh: |
@@ -5822,6 +5822,13 @@ data:
       done
     }
 
+    # libvirt keeps the log of every instance that has ever run on the node.
+    prune_logs() {
+      find /var/log/libvirt -name 'instance-*.log' -mtime +30 | while read -r log; do
+        [ -e "/etc/libvirt/qemu/$(basename "$log" .log).xml" ] || rm -f "$log" || continue
+      done
+    }
+
     # Debian's udev leaves the device to a group whose number differs between node and image, also after each upgrade of its package.
     open_kvm() { [ ! -c /dev/kvm ] || chmod 0666 /dev/kvm; }
 
@@ -5878,6 +5885,7 @@ data:
       # It stays in the pod's groups, and ends with them.
       while sleep 60; do
         trim_consoles
+        prune_logs
         open_kvm
       done &
       leave_groups
@@ -5918,7 +5926,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-libvirt-programs-2e9b6426f1da
+  name: nova-libvirt-programs-5fe7e9494fdc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2

@@ -882,7 +882,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-libvirt-programs-92d75082aac3
+                  name: nova-libvirt-programs-152ea030b54f
         - hostPath:
             path: /var/lib/libvirt/etc/secrets
             type: DirectoryOrCreate
@@ -5971,7 +5971,7 @@ metadata:
   name: nova-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-92d75082aac3
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-152ea030b54f
 apiVersion: v1
 data:
   libvirt-state.sh: |
@@ -6085,6 +6085,13 @@ data:
       done
     }
 
+    # libvirt keeps the log of every instance that has ever run on the node.
+    prune_logs() {
+      find /var/log/libvirt -name 'instance-*.log' -mtime +30 | while read -r log; do
+        [ -e "/etc/libvirt/qemu/$(basename "$log" .log).xml" ] || rm -f "$log" || continue
+      done
+    }
+
     # Debian's udev leaves the device to a group whose number differs between node and image, also after each upgrade of its package.
     open_kvm() { [ ! -c /dev/kvm ] || chmod 0666 /dev/kvm; }
 
@@ -6141,6 +6148,7 @@ data:
       # It stays in the pod's groups, and ends with them.
       while sleep 60; do
         trim_consoles
+        prune_logs
         open_kvm
       done &
       leave_groups
@@ -6193,7 +6201,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-libvirt-programs-92d75082aac3
+  name: nova-libvirt-programs-152ea030b54f
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2

@@ -611,6 +611,195 @@ spec:
     kind: Deployment
     name: zaqar-api
 ---
+# kubernetes:batch/v1:CronJob zaqar-chart/CronJob/openstack/zaqar-gc
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  labels:
+    app.kubernetes.io/component: gc
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-gc
+  namespace: openstack
+spec:
+  concurrencyPolicy: Forbid
+  failedJobsHistoryLimit: 3
+  jobTemplate:
+    spec:
+      backoffLimit: 3
+      podFailurePolicy:
+        rules:
+          - action: Ignore
+            onPodConditions:
+              - status: "True"
+                type: DisruptionTarget
+      template:
+        metadata:
+          labels:
+            app.kubernetes.io/component: gc
+            app.kubernetes.io/instance: zaqar
+            app.kubernetes.io/managed-by: pulumi
+            app.kubernetes.io/name: zaqar
+            app.kubernetes.io/part-of: genestack
+        spec:
+          automountServiceAccountToken: false
+          containers:
+            - command:
+                - sh
+                - /programs/zaqar.sh
+                - /var/lib/openstack/bin/python
+                - /programs/zaqar_gc.py
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: zaqar-database
+                - name: DATABASE_URL
+                  value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4
+                - name: STORE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: zaqar-store
+                - name: STORE_URL
+                  value: redis://:$(STORE_PASSWORD)@zaqar-sentinel-0.openstack.svc:26379,zaqar-sentinel-1.openstack.svc:26379,zaqar-sentinel-2.openstack.svc:26379?socket_timeout=5&master=primary
+              image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+              imagePullPolicy: IfNotPresent
+              name: gc
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/zaqar
+                  name: config
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/zaqar
+                  name: state
+          enableServiceLinks: false
+          initContainers:
+            - command:
+                - bash
+                - -c
+                - |
+                  deadline=$1
+                  shift
+                  for target; do
+                    until
+                      for server in ${target//,/ }; do
+                        error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                      done
+                    do
+                      if ((SECONDS >= deadline)); then
+                        error=${error%%$'\n'*} error=${error##*: }
+                        echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                        echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                        exit 1
+                      fi
+                      sleep 1
+                    done
+                  done
+                - await-connections
+                - "120"
+                - database-proxy.openstack.svc:3306
+              env:
+                - name: DATABASE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: zaqar-database
+                - name: DATABASE_URL
+                  value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4
+                - name: STORE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: zaqar-store
+                - name: STORE_URL
+                  value: redis://:$(STORE_PASSWORD)@zaqar-sentinel-0.openstack.svc:26379,zaqar-sentinel-1.openstack.svc:26379,zaqar-sentinel-2.openstack.svc:26379?socket_timeout=5&master=primary
+              image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+              imagePullPolicy: IfNotPresent
+              name: await-connections
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/zaqar
+                  name: config
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/zaqar
+                  name: state
+          restartPolicy: Never
+          securityContext:
+            fsGroup: 42424
+            fsGroupChangePolicy: OnRootMismatch
+            runAsGroup: 42424
+            runAsNonRoot: true
+            runAsUser: 42424
+            seccompProfile:
+              type: RuntimeDefault
+          serviceAccountName: zaqar
+          tolerations:
+            - effect: NoExecute
+              key: node.kubernetes.io/not-ready
+              operator: Exists
+              tolerationSeconds: 60
+            - effect: NoExecute
+              key: node.kubernetes.io/unreachable
+              operator: Exists
+              tolerationSeconds: 60
+          volumes:
+            - emptyDir: {}
+              name: tmp
+            - name: config
+              projected:
+                sources:
+                  - configMap:
+                      name: zaqar-conf-ca041c0b7818
+            - name: programs
+              projected:
+                sources:
+                  - configMap:
+                      name: zaqar-gc-programs-81454f58560b
+            - emptyDir: {}
+              name: state
+  schedule: "*/15 * * * *"
+  startingDeadlineSeconds: 3600
+  successfulJobsHistoryLimit: 1
+  timeZone: Etc/UTC
+---
 # kubernetes:batch/v1:Job zaqar-chart/Job/openstack/zaqar-db-sync-155f164b12d5
 apiVersion: batch/v1
 kind: Job
@@ -1282,6 +1471,51 @@ metadata:
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
   name: zaqar-conf-ca041c0b7818
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-gc-programs-81454f58560b
+apiVersion: v1
+data:
+  zaqar.sh: |
+    #!/bin/sh
+    # Runs a program of Zaqar, which reads in a file where its stores are: these groups of options have colons in their names, which
+    # the names of variables cannot have.
+    #
+    #   zaqar.sh PROGRAM ARGUMENT...      DATABASE_URL and STORE_URL in the environment
+    set -eu
+    export HOME=/var/lib/zaqar
+    folder=$HOME/zaqar.conf.d
+    umask 077
+    mkdir -p "$folder"
+    cat >"$folder/stores.conf" <<END
+    [drivers:management_store:sqlalchemy]
+    uri = $DATABASE_URL
+    [drivers:message_store:redis]
+    uri = $STORE_URL
+    END
+    exec "$@"
+  zaqar_gc.py: |
+    """Removes the IDs of expired messages and claims from Valkey. With 8,000 at the head of a queue, every claim on it fails.
+
+    zaqar-gc does nothing, because the pipeline around the storage driver does not pass its call on. The driver pages by offset
+    while it deletes, so a run removes at least half of a backlog.
+    """
+
+    from oslo_config import cfg
+    from zaqar.bootstrap import Bootstrap
+
+    cfg.CONF(project="zaqar")
+    Bootstrap(cfg.CONF).storage._storage.gc()
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-gc-programs-81454f58560b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-job-config

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
@@ -23,7 +23,7 @@ async function onNode<Result>(
     mkdirSync(join(node, "/etc/libvirt"), { recursive: true });
     writeFileSync(
       join(node, "libvirt.sh"),
-      program.replaceAll(/\/(etc|sys|proc|dev\/kvm|var\/lib\/nova)\b/g, `${node}$&`),
+      program.replaceAll(/\/(etc|sys|proc|dev\/kvm|var\/lib\/nova|var\/log)\b/g, `${node}$&`),
     );
     return look(
       await attempt("sh", [join(node, "libvirt.sh"), ...args.map((word) => word.replace("NODE", node))]),
@@ -79,6 +79,23 @@ test("A console log that disappears while it is trimmed is no error", async () =
       assert.equal(code, 0);
     });
   }
+});
+
+test("An old log is deleted only if it is that of an instance that has left the node", async () => {
+  const logs = ["instance-gone", "instance-here", "instance-recent", "other"];
+  const files = {
+    ...Object.fromEntries(logs.map((name) => [`/var/log/libvirt/qemu/${name}.log`, ""])),
+    "/etc/libvirt/qemu/instance-here.xml": "",
+  };
+  const script =
+    "cd NODE/var/log/libvirt/qemu; touch -d '32 days ago' *; touch -d '29 days ago' *recent*; prune_logs";
+  await onNode(files, ["eval", script], ({ code, stderr }, node) => {
+    assert.equal(code, 0, stderr);
+    assert.deepEqual(
+      readdirSync(join(node, "var/log/libvirt/qemu")),
+      logs.slice(1).map((name) => `${name}.log`),
+    );
+  });
 });
 
 test("a node with a libvirtd of its own is refused, whatever else begins like it", async () => {

@@ -91,6 +91,13 @@ trim_consoles() {
   done
 }
 
+# libvirt keeps the log of every instance that has ever run on the node.
+prune_logs() {
+  find /var/log/libvirt -name 'instance-*.log' -mtime +30 | while read -r log; do
+    [ -e "/etc/libvirt/qemu/$(basename "$log" .log).xml" ] || rm -f "$log" || continue
+  done
+}
+
 # Debian's udev leaves the device to a group whose number differs between node and image, also after each upgrade of its package.
 open_kvm() { [ ! -c /dev/kvm ] || chmod 0666 /dev/kvm; }
 
@@ -147,6 +154,7 @@ CONF
   # It stays in the pod's groups, and ends with them.
   while sleep 60; do
     trim_consoles
+    prune_logs
     open_kvm
   done &
   leave_groups
