@@ -25,6 +25,8 @@ app.kubernetes.io/managed-by: pulumi
 {{- define "proxy.configuration" -}}
 global
   maxconn {{ .Values.connections }}
+  # The default, a thread per CPU of the node, would eat into the memory limit.
+  nbthread 2
   log stdout format raw daemon notice
   # Whoever is connected to a proxy that stops goes on with it until it renews its connection.
   hard-stop-after 90s

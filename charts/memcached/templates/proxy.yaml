@@ -2,6 +2,7 @@
 {{- define "memcached.proxyConfiguration" -}}
 global
   maxconn {{ .Values.connections }}
+  nbthread 2
   log stdout format raw daemon notice
 
 defaults

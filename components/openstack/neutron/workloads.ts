@@ -120,10 +120,15 @@ export function metadataAgent(
         ca_cert: nodeIdentity.ca,
       }
     : { connection: southbound, private_key: shared, certificate: shared, ca_cert: shared };
+  const wrapper = args.release < "2025.2" ? pythonCommand("metadata_agent.py") : [];
   const agent: Workload = {
     kind: "DaemonSet",
     command: () =>
-      withOvnAddresses(`${environment}/bin/neutron-ovn-metadata-agent`, `--config-file=/etc/neutron/${file}`),
+      withOvnAddresses(
+        ...wrapper,
+        `${environment}/bin/neutron-ovn-metadata-agent`,
+        `--config-file=/etc/neutron/${file}`,
+      ),
     files: [file],
     accounts: false,
     env: [

@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/configuration: 667202796e3662570ad049af431958a2e5bc346d475525d847570966a77a7340
+        checksum/configuration: 3181832ea3b0af7ed925e3b62c20d95dbd2fe9ad88be6100b2c01999b1c02a06
       labels:
         app.kubernetes.io/component: proxy
         app.kubernetes.io/instance: cache
@@ -195,6 +195,7 @@ data:
   haproxy.cfg: |
     global
       maxconn 4096
+      nbthread 2
       log stdout format raw daemon notice
 
     defaults

@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/configuration: 3510d64a4fc55dc975691590af20cc87766c90aa8f52691fea95e2b7ab773bb7
+        checksum/configuration: 3db1d1f038648ff65aef8a1897e0ca9619d1e72866ec4de68b707a90f3f179de
       labels:
         app.kubernetes.io/component: proxy
         app.kubernetes.io/instance: cache
@@ -195,6 +195,7 @@ data:
   haproxy.cfg: |
     global
       maxconn 4096
+      nbthread 2
       log stdout format raw daemon notice
 
     defaults

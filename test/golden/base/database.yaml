@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/configuration: 48cc6d80431040aff03133223e913431a6f30c14c5bdfdd848465e75e2c41b17
+        checksum/configuration: c12842abc7a441f9cd0f7558d005e1a402519e7753f6020ba8a427165878eaa3
       labels:
         app.kubernetes.io/component: proxy
         app.kubernetes.io/instance: database-proxy
@@ -103,6 +103,8 @@ data:
   haproxy.cfg: |
     global
       maxconn 4096
+      # The default, a thread per CPU of the node, would eat into the memory limit.
+      nbthread 2
       log stdout format raw daemon notice
       # Whoever is connected to a proxy that stops goes on with it until it renews its connection.
       hard-stop-after 90s

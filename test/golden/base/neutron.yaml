@@ -33,6 +33,8 @@ spec:
         - command:
             - sh
             - /programs/ovn-addresses.sh
+            - /var/lib/openstack/bin/python
+            - /programs/metadata_agent.py
             - /var/lib/openstack/bin/neutron-ovn-metadata-agent
             - --config-file=/etc/neutron/neutron_ovn_metadata_agent.ini
           env:
@@ -162,7 +164,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-metadata-agent-programs-a157ec1bdc2a
+                  name: neutron-metadata-agent-programs-1011b6c0bd27
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -1637,7 +1639,7 @@ metadata:
   name: neutron-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-metadata-agent-programs-a157ec1bdc2a
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-metadata-agent-programs-1011b6c0bd27
 apiVersion: v1
 data:
   connected.py: |
@@ -1715,6 +1717,31 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  metadata_agent.py: |
+    """Runs the metadata agent (until 2025.1) with two threads in the HAProxy of each network, as later releases do.
+
+    HAProxy's default is a thread per CPU. With 64, a proxy takes five times the memory, and 40 networks exceed the pod's limit.
+
+    Usage: metadata_agent.py NEUTRON-OVN-METADATA-AGENT OPTION...
+    """
+
+    import runpy
+    import sys
+    from typing import Any
+
+    import wrapt
+
+
+    # Not before eventlet has patched the standard library.
+    @wrapt.when_imported("neutron.common.metadata")
+    def limit_threads(metadata: Any) -> None:
+        template = metadata.METADATA_HAPROXY_GLOBAL
+        metadata.METADATA_HAPROXY_GLOBAL = template.replace("\nglobal\n", "\nglobal\n    nbthread 2\n")
+
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
   ovn-addresses.sh: |
     #!/bin/sh
     # Runs a program that speaks to OVN's databases:
@@ -1759,7 +1786,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-metadata-agent-programs-a157ec1bdc2a
+  name: neutron-metadata-agent-programs-1011b6c0bd27
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ml2-conf-ini-dc1cf265c37e

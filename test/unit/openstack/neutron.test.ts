@@ -33,12 +33,12 @@ test("until 2025.1 one program does all of Neutron's work, since then each has a
     Object.entries(valuesOf({ release }).workloads).map(([name, { command }]) => [
       name,
       command
-        .find((word) => word.startsWith("/var/lib/openstack/bin/"))!
+        .find((word) => /^\/var\/lib\/openstack\/bin\/(?!python$)/.test(word))!
         .split("/")
         .pop(),
     ]);
   const agent = ["metadata-agent", "neutron-ovn-metadata-agent"];
-  assert.deepEqual(programs("2024.1"), [["api", "python"], agent]);
+  assert.deepEqual(programs("2024.1"), [["api", "neutron-server"], agent]);
   for (const release of ["2025.1", "2026.1"])
     assert.deepEqual(programs(release), [
       ["api", "uwsgi"],
