@@ -4,6 +4,7 @@ import type { KubeObject } from "../chart";
 import { namespacesOf } from "../infrastructure/namespace";
 import { keyringFindings } from "./ceph";
 import { readClusterDomains } from "./domain";
+import { readApiServiceIp } from "./ip-family";
 import type { Finding } from "./finding";
 import { instanceDiskFindings } from "./instance-disks";
 import { namesIssuer } from "./issuers";
@@ -21,6 +22,8 @@ export interface Cluster {
   nodes: KubeObject[];
   /** DNS domains that the cluster serves, the kubelet's first; none where it does not tell. */
   domains?: string[];
+  /** ClusterIP of the Service `kubernetes`; empty where it is hidden. */
+  apiServiceIp?: string;
   /** Its network plugin, if that runs Open vSwitch. */
   networkPlugin?: NetworkPlugin;
   /** PersistentVolumes; read only where the control plane has labels. */
@@ -84,6 +87,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
   const [
     nodes,
     domains,
+    apiServiceIp,
     daemonSets,
     workloads,
     servers,
@@ -108,6 +112,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
   ] = await Promise.all([
     readNodes,
     readClusterDomains(kubectl, readNodes),
+    readApiServiceIp(kubectl),
     items(kubectl, "daemonsets", "--all-namespaces", "--show-managed-fields"),
     Promise.all(
       namespaces.map((name) =>
@@ -159,6 +164,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     version: { major: parseInt(version.major), minor: parseInt(version.minor) },
     ...{ nodes, storageClasses, claims },
     domains,
+    apiServiceIp,
     networkPlugin: networkPluginOf({ apis, nodes, daemonSets, kubeOvnControllers }),
     volumes,
     images: images.flat(),

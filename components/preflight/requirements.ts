@@ -8,6 +8,7 @@ import { checkFilledSecrets } from "./filled-secrets";
 import type { Finding } from "./finding";
 import { checkWays } from "./gateway";
 import { imageFindings } from "./images";
+import { checkIpFamily } from "./ip-family";
 import { checkIssuers } from "./issuers";
 import { checkKeys } from "./keys";
 import { checkMonitoring } from "./monitoring";
@@ -47,6 +48,7 @@ export async function findingsOn(
     ...checkOvnSpread(cluster.ovnReplicas ?? [], cluster.nodes.length),
     ...checkNodes(cluster, chosen),
     ...checkDomain(cluster, settings),
+    ...checkIpFamily(cluster),
     ...checkNetworkPlugin(cluster, chosen),
     ...checkWays(cluster, settings),
     ...(cluster.siteGateway ? checkSiteGateway(cluster.siteGateway, settings, rendered) : []),

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkDomain, readClusterDomains, zonesOf } from "../../../components/preflight/domain";
+import { checkIpFamily, readApiServiceIp } from "../../../components/preflight/ip-family";
 import { checkNetworkPlugin, networkPluginOf } from "../../../components/preflight/network-plugin";
 import { checkNodes } from "../../../components/preflight/nodes";
 import { footprints } from "../../../settings/footprints";
@@ -150,6 +151,14 @@ test("another domain is refused, and an unknown one is not", () => {
   );
   for (const domains of [[], ["k8s.example", "cluster.local"]])
     assert.deepEqual(checkDomain({ domains }, settings), []);
+});
+
+test("a cluster whose primary IP family is IPv6 is refused, and one that hides it is not", async () => {
+  const blocksOn = async (kubectl) =>
+    checkIpFamily({ apiServiceIp: await readApiServiceIp(kubectl) }).map(({ blocks }) => blocks);
+  assert.deepEqual(await blocksOn(async () => "fd00:10:96::1"), ["every update"]);
+  assert.deepEqual(await blocksOn(async () => "10.96.0.1"), []);
+  assert.deepEqual(await blocksOn(() => Promise.reject(new Error("Forbidden"))), []);
 });
 
 const daemonSet = (name: string, path = "/var/log", labels = {}) => ({
