@@ -98,7 +98,8 @@ function cluster(name: string, args: QueueArgs): KubeObject {
         ...(args.storage.storageClass ? { storageClassName: args.storage.storageClass } : {}),
       },
       resources: withDefaults(args.resources, { cpu: "100m", memory: "1Gi" }),
-      rabbitmq: { additionalConfig: configuration(args) },
+      // A single node has few clients, and a change would cost existing clouds an outage.
+      rabbitmq: { additionalConfig: configuration(args), ...(several && { envConfig }) },
       // Before it stops, a broker waits until every quorum queue does without it. The operator's default is a week.
       terminationGracePeriodSeconds: several ? 3600 : 60,
       delayStartSeconds: several ? 30 : 0,
@@ -128,6 +129,16 @@ function configuration(args: QueueArgs): string {
   ];
   return `${lines.join("\n")}\n`;
 }
+
+/** rabbitmq-env.conf, which the start script sources. */
+const envConfig = [
+  // Each connection and queue takes a descriptor, and containerd 2 allows 1,024. The CRD refuses the command
+  // substitution that would read the hard limit.
+  "for files in 65536 32768 16384 4096; do if ulimit -S -n $files 2>/dev/null; then break; fi; done",
+  // By default each CPU of the node has a scheduler with memory of its own, bound to that CPU however busy it is.
+  'SERVER_ADDITIONAL_ERL_ARGS="+S 8"',
+  "SCHEDULER_BIND_TYPE=u",
+].join("\n");
 
 /** A quorum queue gets no replicas on added or replaced nodes by default. */
 const membershipReconciliation = [

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { stringify } from "yaml";
+import { run } from "../../lib/run";
 import { apiServer, clusterNodes, namesFile, network, type Node } from "./node";
 import { pki } from "./pki";
 
@@ -10,6 +11,20 @@ export function put(file: string, text: string): string {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, text);
   return file;
+}
+
+export const runtimeSpecFile = (node: Node): string => join(node.folder, "runtime-spec.json");
+
+/** Gives containers a low soft limit of open files, as containerd 2 does, whatever this machine's is. */
+export async function runtimeSpec(): Promise<string> {
+  const spec = JSON.parse(await run("ctr", ["oci", "spec"]));
+  const hard = Number(await run("prlimit", ["--nofile", "--output=HARD", "--noheadings"]));
+  // MariaDB asks for about 35,000, and keeps its soft limit if the hard limit is too low for that.
+  const soft = hard >= 65_536 ? 1024 : Math.min(8192, hard);
+  spec.process.rlimits = [{ type: "RLIMIT_NOFILE", soft, hard }];
+  // Each pod's securityContext decides this.
+  delete spec.process.noNewPrivileges;
+  return JSON.stringify(spec);
 }
 
 /** https://github.com/containerd/containerd/blob/release/1.6/docs/cri/config.md */
@@ -35,6 +50,7 @@ state = "${node.folder}/containerd/state"
     default_runtime_name = "runc"
     [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
       runtime_type = "io.containerd.runc.v2"
+      base_runtime_spec = "${runtimeSpecFile(node)}"
       [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
         SystemdCgroup = false
   [plugins."io.containerd.grpc.v1.cri".cni]

@@ -8,7 +8,15 @@ import { textOf } from "../../lib/text";
 import { kubeconfig } from "../kubeconfig";
 import { prioritizeRuntime } from "./cgroups";
 import { clusterOptions } from "./cluster-options";
-import { cniConfig, containerdConfig, kubeletConfig, proxyConfig, put } from "./configuration";
+import {
+  cniConfig,
+  containerdConfig,
+  kubeletConfig,
+  proxyConfig,
+  put,
+  runtimeSpec,
+  runtimeSpecFile,
+} from "./configuration";
 import { answersKubelets } from "./cri";
 import { volumesOf } from "./disk";
 import { boot, onNode } from "./namespaces";
@@ -30,6 +38,7 @@ export async function startWorker(node: Node, nodes: Node[]): Promise<void> {
   file(`registries/${registry}/hosts.toml`, registryHosts());
   for (const folder of [volumesOf(node), join(node.folder, "kubelet")])
     mkdirSync(folder, { recursive: true });
+  put(runtimeSpecFile(node), await runtimeSpec());
   // It reads its configuration at its start only. Containers run on without it.
   const config = containerdConfig(node);
   if (textOf(join(node.folder, "containerd.toml")) !== config)

@@ -52,6 +52,7 @@ export const standardSet = [
   "test/e2e/1-image-contents.test.ts",
   "test/e2e/1-instance.test.ts",
   "test/e2e/1-least-privilege.test.ts",
+  "test/e2e/1-open-files.test.ts",
   "test/e2e/1-uplinks.test.ts",
   "test/e2e/1-verify.test.ts",
   "test/e2e/5-restore-service.test.ts",

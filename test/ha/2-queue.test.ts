@@ -3,7 +3,13 @@ import { test } from "node:test";
 import { nodeOf, powerCut } from "../support/ha/cluster";
 import { drill } from "../support/ha/drill";
 import { answeredWithin, nothingIsLost } from "../support/ha/outcome";
+import { openFilesLimit, pidsOf } from "../support/processes";
 import { queuesAt, unreplicated } from "../support/queues";
+
+test("Every RabbitMQ node has raised its limit of open files, and has eight unbound schedulers", () => {
+  assert.ok(openFilesLimit(/beam\.smp .* -s rabbit boot/) > openFilesLimit(/^ovn-northd /));
+  assert.equal(pidsOf(/beam\.smp .*-stbt u .*-S 8 /).length, 3);
+});
 
 test("Nodes of brokers lose their power, one after the other: publishes are confirmed again within 15 s", async () => {
   for (const broker of ["queue-server-0", "queue-server-1"]) {

@@ -24,3 +24,9 @@ export const pidsOf = (pattern: RegExp): number[] =>
     .filter((name) => /^\d+$/.test(name))
     .map(Number)
     .filter((pid) => pattern.test(read(pid, "cmdline")) && isOurs(pid));
+
+/** The lowest soft limit of open files among the processes that match. NaN if there are none. */
+export function openFilesLimit(pattern: RegExp): number {
+  const limits = pidsOf(pattern).map((pid) => Number(/open files +(\d+)/.exec(read(pid, "limits"))?.[1]));
+  return limits.length > 0 ? Math.min(...limits) : NaN;
+}

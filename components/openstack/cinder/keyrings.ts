@@ -1,5 +1,5 @@
 import type { Workload } from "../../service/description";
-import { ceph } from "../../service/storage";
+import { ceph, rbdClient } from "../../service/storage";
 import type { VolumeBackend } from "./backends";
 
 /**
@@ -16,7 +16,7 @@ export function withKeyrings(workload: Workload, backends: Record<string, Volume
   const script = 'while [ $# -gt 0 ]; do ln -sf "$1" "$2"; shift 2; done';
   const paths = pools.flatMap(({ keyring, link }) => [keyring, link]);
   return {
-    ...workload,
+    ...rbdClient(workload),
     init: { keyrings: { command: ["sh", "-euc", script, "keyrings", ...paths] } },
     volumes: Object.assign(
       { ...workload.volumes, keyrings: { path: "/etc/ceph" } },

@@ -23,7 +23,7 @@ import {
 } from "../../service/program";
 import { seed } from "../../service/seed";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
-import { together } from "../../service/storage";
+import { rbdClient, together } from "../../service/storage";
 import { endpoints, type GlanceSpec } from "./definition";
 import { openStoreWarnings, storesEgress } from "./egress";
 import { checkLocationsHidden, servicesSetLocations, showsDirectUrl } from "./locations";
@@ -154,6 +154,8 @@ export function glance({
   const acceptsLocations = directSnapshots && showsDirectUrl(stores, options);
   const keepsFiles = Object.values(stores).some(({ type }) => type === "file");
   const usesS3 = Object.values(stores).some(({ type }) => type === "s3");
+  const usesRbd = Object.values(stores).some(({ type }) => type === "rbd");
+  const server = isStandalone ? standalone(usesS3) : underUwsgi(usesS3);
   const claims: Record<string, Claim> = keepsFiles ? { images: storage } : {};
   // No certificate has the address of a pod, so they speak to each other behind their proxies then.
   const peerPort = internalTls ? portBehindProxy(port) : port;
@@ -173,7 +175,7 @@ export function glance({
     limits,
     workloads: {
       api: {
-        ...(isStandalone ? standalone(usesS3) : underUwsgi(usesS3)),
+        ...(usesRbd ? rbdClient(server) : server),
         requests: (workers) => requestsPerWorker * workers,
         health: "/healthcheck",
         stateless: true,

@@ -2,7 +2,7 @@ import { secretUuidOf } from "../../service/ceph-settings";
 import { environmentName } from "../../service/configuration";
 import type { Workload } from "../../service/description";
 import { pythonCommand } from "../../service/program";
-import { ceph, type CephPool } from "../../service/storage";
+import { ceph, type CephPool, rbdClient } from "../../service/storage";
 import type { LibvirtCompute } from "./compute";
 
 /** The preflight reads it from the running nova-compute, to see where instances have their disks. */
@@ -37,7 +37,7 @@ export function withCeph(workload: Workload, compute: LibvirtCompute): Workload 
   if (!compute.cephDisks) return { ...workload, init };
   const { access } = diskAccess(compute.cephDisks);
   return {
-    ...workload,
+    ...rbdClient(workload),
     init,
     files: [...workload.files!, ...Object.keys(access.texts)],
     env: [...workload.env!, { name: poolVariable, value: compute.cephDisks.pool }],

@@ -218,10 +218,8 @@ function libvirtCompute(files: string[], compute: LibvirtCompute): Workload {
     },
     ...(moves ? { sidecars: { files: filesSidecar } } : {}),
   });
-  return {
-    ...withCeph(workload, compute),
-    command: (workers) => ["sh", `${PROGRAMS}/nova-compute.sh`, ...workload.command(workers)],
-  };
+  const command = (workers: number) => ["sh", `${PROGRAMS}/nova-compute.sh`, ...workload.command(workers)];
+  return withCeph({ ...workload, command }, compute);
 }
 
 /** Options of the driver. */

@@ -1,7 +1,7 @@
 import { withMemoryLimit } from "../../infrastructure/resources";
 import { awaitConnections, ovnTarget } from "../../service/await-connections";
 import { nodeCaJob } from "../../service/node-ca";
-import { programs, programText, pythonCommand } from "../../service/program";
+import { programs, programText, pythonCommand, withManyFiles } from "../../service/program";
 import {
   type PodValues,
   type ServiceValues,
@@ -96,10 +96,11 @@ function database(name: "nb" | "sb", { servers, storage, retain, namespace }: Ar
   ]);
   return {
     kind: "StatefulSet",
-    command: [
+    // Each node has several connections to the southbound database.
+    command: withManyFiles(
       ...["sh", "/programs/ovn-database.sh", database, schema],
       ...[`${clients}`, `${peers}`, `ovn-${name}.${namespace}.svc`, `${servers}`],
-    ],
+    ),
     port: clients,
     peerPort: peers,
     ownAddresses: true,
@@ -124,7 +125,7 @@ function database(name: "nb" | "sb", { servers, storage, retain, namespace }: Ar
         perPod: { ...storage, retain, fewer: "Delete" },
       },
       run,
-      programs: programs("ovn-database.sh"),
+      programs: programs("ovn-database.sh", "open-files.sh"),
     },
   };
 }
@@ -225,7 +226,13 @@ function ovsdb({ images }: Args): WorkloadValues {
 /** Moves the packets, or tells the kernel how to. */
 function vswitchd({ images, datapath, providerNetworks }: Args): WorkloadValues {
   const socket = `${openvswitchFolder}/vswitchd.ctl`;
-  const command = ["ovs-vswitchd", `unix:${openvswitchFolder}/db.sock`, `--unixctl=${socket}`, ...logs];
+  // It has a thread with descriptors of its own for each CPU, and with some datapaths a socket for each port.
+  const command = withManyFiles(
+    "ovs-vswitchd",
+    `unix:${openvswitchFolder}/db.sock`,
+    `--unixctl=${socket}`,
+    ...logs,
+  );
   const addresses = Object.values(providerNetworks).flatMap(({ bridge, address }) =>
     address ? [`${bridge}=${address}`] : [],
   );
@@ -253,6 +260,7 @@ function vswitchd({ images, datapath, providerNetworks }: Args): WorkloadValues 
       programs: programs(
         "own-openvswitch.sh",
         "openvswitch-datapath.sh",
+        "open-files.sh",
         ...(isAlone ? [] : ["openvswitch.sh"]),
       ),
     },

@@ -401,6 +401,8 @@ spec:
             - userspace
             - br-ex=172.24.4.1/24
             - --
+            - sh
+            - /programs/open-files.sh
             - ovs-vswitchd
             - unix:/run/openvswitch/db.sock
             - --unixctl=/run/openvswitch/vswitchd.ctl
@@ -535,7 +537,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-vswitchd-programs-db92354e0205
+                  name: ovn-vswitchd-programs-79a5c9af2cd7
   updateStrategy:
     type: OnDelete
 ---
@@ -744,6 +746,8 @@ spec:
       containers:
         - command:
             - sh
+            - /programs/open-files.sh
+            - sh
             - /programs/ovn-database.sh
             - OVN_Northbound
             - ovn-nb.ovsschema
@@ -857,7 +861,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-database-sh-7d2af90894c3
+                  name: ovn-nb-programs-b6202af5c840
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -909,6 +913,8 @@ spec:
       automountServiceAccountToken: false
       containers:
         - command:
+            - sh
+            - /programs/open-files.sh
             - sh
             - /programs/ovn-database.sh
             - OVN_Southbound
@@ -1023,7 +1029,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-database-sh-7d2af90894c3
+                  name: ovn-nb-programs-b6202af5c840
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -1796,145 +1802,6 @@ metadata:
   name: ovn-controller-programs-743803e726cd
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-database-sh-7d2af90894c3
-apiVersion: v1
-data:
-  ovn-database.sh: |
-    #!/bin/sh
-    # Runs one of OVN's databases, alone or as one of several servers that vote (RAFT, ovsdb(7)):
-    #
-    #   ovn-database.sh DATABASE SCHEMA PORT PEER_PORT SERVICE SERVERS
-    #
-    # The servers are the pods NAME-0 to NAME-(SERVERS-1) of the headless Service, NAME.NAMESPACE.svc.
-    set -eu
-    database=$1 schema=/usr/share/ovn/$2 port=$3 peer_port=$4 service=$5 servers=$6
-    file=/var/lib/ovn/$database.db
-    # A new or converted database replaces the file only when it is complete, so that a restart at any point loses nothing.
-    new=$file.new
-    pod=$(hostname)
-    # Servers and clients trust whoever has the same key and certificate as they have.
-    identity=/etc/ovn-tls/identity.pem
-    tls="--private-key=$identity --certificate=$identity --ca-cert=$identity"
-    control() { ovs-appctl --timeout=10 --target=/run/ovn/server.ctl "$@"; }
-
-    # OVN asks the name server itself, and does not complete names as other programs do.
-    domain=$(sed -n 's/^search .*[[:space:]]svc\.\([^[:space:]]*\).*/.\1/p' /etc/resolv.conf)
-    peer() { echo "ssl:${service%%.*}-$1.$service$domain:$peer_port"; }
-    peers() {
-      number=0
-      while [ "$number" -lt "$servers" ]; do
-        [ "$pod" = "${service%%.*}-$number" ] || peer "$number"
-        number=$((number + 1))
-      done
-    }
-
-    # Whether the others have a cluster already: `yes`, `no`, or `unknown` while one of them cannot be asked. A server that
-    # waits to join says "not available". A refused connection proves nothing: a member may be restarting, or a NetworkPolicy
-    # may not admit this pod yet.
-    cluster() {
-      answer=no
-      for other in $(peers); do
-        other=${other%:*}:$port
-        # shellcheck disable=SC2086
-        error=$(ovsdb-client $tls --timeout=5 get-schema-version "$other" "$database" 2>&1 >/dev/null) && echo yes && return
-        case $error in *"not available"*) ;; *) answer=unknown ;; esac
-      done
-      echo $answer
-    }
-
-    create_or_join() {
-      # The first makes the cluster, the others join it. Where the first has lost its volume it must join as well: a second
-      # cluster would be empty, and clients that find it would take the network away.
-      while [ "${pod##*-}" = 0 ]; do
-        case $(cluster) in
-          yes) break ;;
-          # Milliseconds without a word of the leader, after which another one is elected.
-          no) ovsdb-tool --election-timer=5000 create-cluster "$new" "$1" "$(peer 0)"; return ;;
-          unknown) echo "waiting for an answer of $(peers)" >&2; sleep 2 ;;
-        esac
-      done
-      # shellcheck disable=SC2046
-      ovsdb-tool join-cluster "$new" "$database" "$(peer "${pod##*-}")" $(peers)
-      forget_former &
-    }
-
-    # A server that has lost its volume joins as a new one. The one that it was would count in every vote.
-    forget_former() {
-      until control cluster/status "$database" 2>&1 | grep -q '^Status: cluster member'; do sleep 2; done
-      control cluster/status "$database" | grep -v '(self)' |
-        sed -n "s/^ *\([0-9a-f]*\) (.* at $(peer "${pod##*-}")).*/\1/p" |
-        while read -r former; do control cluster/kick "$database" "$former"; done
-    }
-
-    # Where one server becomes several, Kubernetes replaces it when the new ones are ready, and only then it makes the cluster
-    # that they join: until it does, the file says that they are ready.
-    follow_first() {
-      first=$(peer 0)
-      alone="[\"_Server\", {\"op\": \"select\", \"table\": \"Database\", \"columns\": [\"model\"],
-        \"where\": [[\"name\", \"==\", \"$database\"]]}]"
-      while kill -0 $$ 2>/dev/null; do
-        # shellcheck disable=SC2086
-        case $(ovsdb-client $tls --timeout=5 query "${first%:*}:$port" "$alone" 2>/dev/null) in
-          *clustered*) break ;;
-          *standalone*) touch /run/ovn/follows ;;
-          # Ask again: a NetworkPolicy admits a new pod only after a moment.
-          *) rm -f /run/ovn/follows ;;
-        esac
-        sleep 2
-      done
-      rm -f /run/ovn/follows
-    }
-
-    # ovsdb-tool does not overwrite a file.
-    rm -f "$new"
-    if [ "$servers" = 1 ]; then
-      if [ ! -e "$file" ]; then
-        ovsdb-tool create "$new" "$schema"
-      elif ovsdb-tool db-is-clustered "$file"; then
-        # One is left of several.
-        ovsdb-tool cluster-to-standalone "$new" "$file"
-      fi
-    elif [ ! -e "$file" ]; then
-      create_or_join "$schema"
-    elif ovsdb-tool db-is-standalone "$file"; then
-      # One becomes several.
-      create_or_join "$file"
-    fi
-    if [ -e "$new" ]; then
-      sync "$new"
-      mv "$new" "$file"
-    fi
-
-    [ "${pod##*-}" = 0 ] || follow_first &
-
-    # A second listener for nodes with certificates of their own.
-    rbac=
-    if [ -n "${RBAC_PORT:-}" ]; then
-      sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p' "$identity" /node-ca/ca.crt >/run/ovn/trust.crt
-      tls="--private-key=$identity --certificate=$identity --ca-cert=/run/ovn/trust.crt"
-      rbac=", \"pssl:$RBAC_PORT:0.0.0.0\": {\"inactivity-probe\": 60000, \"role\": \"ovn-controller\"}"
-    fi
-
-    # Clients and servers on a busy machine may be silent for longer than the five seconds that they have by default.
-    cat >/run/ovn/server.json <<END
-    {"remotes": {"punix:/run/ovn/db.sock": {}, "pssl:$port:0.0.0.0": {"inactivity-probe": 60000}$rbac},
-     "databases": {"$file": {}}}
-    END
-    # shellcheck disable=SC2086
-    exec ovsdb-server --config-file=/run/ovn/server.json $tls --unixctl=/run/ovn/server.ctl \
-      -vconsole:info -vsyslog:off -vfile:off
-immutable: true
-kind: ConfigMap
-metadata:
-  labels:
-    app.kubernetes.io/component: configuration
-    app.kubernetes.io/instance: ovn
-    app.kubernetes.io/managed-by: pulumi
-    app.kubernetes.io/name: ovn
-    app.kubernetes.io/part-of: genestack
-  name: ovn-database-sh-7d2af90894c3
-  namespace: openstack
----
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-identity-programs-f1d052aadaeb
 apiVersion: v1
 data:
@@ -2170,6 +2037,158 @@ metadata:
   name: ovn-init-programs-92dd11ed3c82
   namespace: openstack
 ---
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-nb-programs-b6202af5c840
+apiVersion: v1
+data:
+  open-files.sh: |
+    #!/bin/sh
+    # Runs a command with a soft limit of 65,536 open files, or with the hard limit if that is lower:
+    #
+    #   open-files.sh COMMAND ARGUMENT...
+    #
+    # Kubernetes has no setting for this, and containerd 2 leaves it at 1,024.
+    # shellcheck disable=SC3045 # dash, bash and BusyBox have these flags, while an image may lack prlimit.
+    set -eu
+    hard=$(ulimit -H -n)
+    ulimit -S -n "$((hard < 65536 ? hard : 65536))"
+    exec "$@"
+  ovn-database.sh: |
+    #!/bin/sh
+    # Runs one of OVN's databases, alone or as one of several servers that vote (RAFT, ovsdb(7)):
+    #
+    #   ovn-database.sh DATABASE SCHEMA PORT PEER_PORT SERVICE SERVERS
+    #
+    # The servers are the pods NAME-0 to NAME-(SERVERS-1) of the headless Service, NAME.NAMESPACE.svc.
+    set -eu
+    database=$1 schema=/usr/share/ovn/$2 port=$3 peer_port=$4 service=$5 servers=$6
+    file=/var/lib/ovn/$database.db
+    # A new or converted database replaces the file only when it is complete, so that a restart at any point loses nothing.
+    new=$file.new
+    pod=$(hostname)
+    # Servers and clients trust whoever has the same key and certificate as they have.
+    identity=/etc/ovn-tls/identity.pem
+    tls="--private-key=$identity --certificate=$identity --ca-cert=$identity"
+    control() { ovs-appctl --timeout=10 --target=/run/ovn/server.ctl "$@"; }
+
+    # OVN asks the name server itself, and does not complete names as other programs do.
+    # The first search domain is NAMESPACE.svc.DOMAIN; the node's own, which may look alike, come last.
+    domain=$(sed -n 's/^search [^.]*\.svc\.\([^[:space:]]*\).*/.\1/p' /etc/resolv.conf)
+    peer() { echo "ssl:${service%%.*}-$1.$service$domain:$peer_port"; }
+    peers() {
+      number=0
+      while [ "$number" -lt "$servers" ]; do
+        [ "$pod" = "${service%%.*}-$number" ] || peer "$number"
+        number=$((number + 1))
+      done
+    }
+
+    # Whether the others have a cluster already: `yes`, `no`, or `unknown` while one of them cannot be asked. A server that
+    # waits to join says "not available". A refused connection proves nothing: a member may be restarting, or a NetworkPolicy
+    # may not admit this pod yet.
+    cluster() {
+      answer=no
+      for other in $(peers); do
+        other=${other%:*}:$port
+        # shellcheck disable=SC2086
+        error=$(ovsdb-client $tls --timeout=5 get-schema-version "$other" "$database" 2>&1 >/dev/null) && echo yes && return
+        case $error in *"not available"*) ;; *) answer=unknown ;; esac
+      done
+      echo $answer
+    }
+
+    create_or_join() {
+      # The first makes the cluster, the others join it. Where the first has lost its volume it must join as well: a second
+      # cluster would be empty, and clients that find it would take the network away.
+      while [ "${pod##*-}" = 0 ]; do
+        case $(cluster) in
+          yes) break ;;
+          # Milliseconds without a word of the leader, after which another one is elected.
+          no) ovsdb-tool --election-timer=5000 create-cluster "$new" "$1" "$(peer 0)"; return ;;
+          unknown) echo "waiting for an answer of $(peers)" >&2; sleep 2 ;;
+        esac
+      done
+      # shellcheck disable=SC2046
+      ovsdb-tool join-cluster "$new" "$database" "$(peer "${pod##*-}")" $(peers)
+      forget_former &
+    }
+
+    # A server that has lost its volume joins as a new one. The one that it was would count in every vote.
+    forget_former() {
+      until control cluster/status "$database" 2>&1 | grep -q '^Status: cluster member'; do sleep 2; done
+      control cluster/status "$database" | grep -v '(self)' |
+        sed -n "s/^ *\([0-9a-f]*\) (.* at $(peer "${pod##*-}")).*/\1/p" |
+        while read -r former; do control cluster/kick "$database" "$former"; done
+    }
+
+    # Where one server becomes several, Kubernetes replaces it when the new ones are ready, and only then it makes the cluster
+    # that they join: until it does, the file says that they are ready.
+    follow_first() {
+      first=$(peer 0)
+      alone="[\"_Server\", {\"op\": \"select\", \"table\": \"Database\", \"columns\": [\"model\"],
+        \"where\": [[\"name\", \"==\", \"$database\"]]}]"
+      while kill -0 $$ 2>/dev/null; do
+        # shellcheck disable=SC2086
+        case $(ovsdb-client $tls --timeout=5 query "${first%:*}:$port" "$alone" 2>/dev/null) in
+          *clustered*) break ;;
+          *standalone*) touch /run/ovn/follows ;;
+          # Ask again: a NetworkPolicy admits a new pod only after a moment.
+          *) rm -f /run/ovn/follows ;;
+        esac
+        sleep 2
+      done
+      rm -f /run/ovn/follows
+    }
+
+    # ovsdb-tool does not overwrite a file.
+    rm -f "$new"
+    if [ "$servers" = 1 ]; then
+      if [ ! -e "$file" ]; then
+        ovsdb-tool create "$new" "$schema"
+      elif ovsdb-tool db-is-clustered "$file"; then
+        # One is left of several.
+        ovsdb-tool cluster-to-standalone "$new" "$file"
+      fi
+    elif [ ! -e "$file" ]; then
+      create_or_join "$schema"
+    elif ovsdb-tool db-is-standalone "$file"; then
+      # One becomes several.
+      create_or_join "$file"
+    fi
+    if [ -e "$new" ]; then
+      sync "$new"
+      mv "$new" "$file"
+    fi
+
+    [ "${pod##*-}" = 0 ] || follow_first &
+
+    # A second listener for nodes with certificates of their own.
+    rbac=
+    if [ -n "${RBAC_PORT:-}" ]; then
+      sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p' "$identity" /node-ca/ca.crt >/run/ovn/trust.crt
+      tls="--private-key=$identity --certificate=$identity --ca-cert=/run/ovn/trust.crt"
+      rbac=", \"pssl:$RBAC_PORT:0.0.0.0\": {\"inactivity-probe\": 60000, \"role\": \"ovn-controller\"}"
+    fi
+
+    # Clients and servers on a busy machine may be silent for longer than the five seconds that they have by default.
+    cat >/run/ovn/server.json <<END
+    {"remotes": {"punix:/run/ovn/db.sock": {}, "pssl:$port:0.0.0.0": {"inactivity-probe": 60000}$rbac},
+     "databases": {"$file": {}}}
+    END
+    # shellcheck disable=SC2086
+    exec ovsdb-server --config-file=/run/ovn/server.json $tls --unixctl=/run/ovn/server.ctl \
+      -vconsole:info -vsyslog:off -vfile:off
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: ovn
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: ovn
+    app.kubernetes.io/part-of: genestack
+  name: ovn-nb-programs-b6202af5c840
+  namespace: openstack
+---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-openvswitch-database-sh-23c51a1482d7
 apiVersion: v1
 data:
@@ -2269,9 +2288,21 @@ metadata:
   name: ovn-schema-programs-3dd46d5b8c8e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-vswitchd-programs-db92354e0205
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-vswitchd-programs-79a5c9af2cd7
 apiVersion: v1
 data:
+  open-files.sh: |
+    #!/bin/sh
+    # Runs a command with a soft limit of 65,536 open files, or with the hard limit if that is lower:
+    #
+    #   open-files.sh COMMAND ARGUMENT...
+    #
+    # Kubernetes has no setting for this, and containerd 2 leaves it at 1,024.
+    # shellcheck disable=SC3045 # dash, bash and BusyBox have these flags, while an image may lack prlimit.
+    set -eu
+    hard=$(ulimit -H -n)
+    ulimit -S -n "$((hard < 65536 ? hard : 65536))"
+    exec "$@"
   openvswitch-datapath.sh: |
     #!/bin/sh
     # Refuses a node that cannot carry the datapath, with the reason, before ovs-vswitchd would run without one:
@@ -2382,7 +2413,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-vswitchd-programs-db92354e0205
+  name: ovn-vswitchd-programs-79a5c9af2cd7
   namespace: openstack
 ---
 # kubernetes:core/v1:Service ovn-chart/Service/openstack/ovn-nb

@@ -141,6 +141,10 @@ spec:
       quorum_queue.continuous_membership_reconciliation.enabled = true
       quorum_queue.continuous_membership_reconciliation.target_group_size = 3
       quorum_queue.continuous_membership_reconciliation.interval = 60000
+    envConfig: |-
+      for files in 65536 32768 16384 4096; do if ulimit -S -n $files 2>/dev/null; then break; fi; done
+      SERVER_ADDITIONAL_ERL_ARGS="+S 8"
+      SCHEDULER_BIND_TYPE=u
   replicas: 3
   resources:
     limits:

@@ -114,6 +114,15 @@ test("Ceph is found by its monitors, and the keyring is mounted where it is used
   assert.ok(all.egress!.some(({ port, endPort }) => port === 6800 && endPort! > 7300));
 });
 
+test("the pods that use Ceph raise their limit of open files", () => {
+  const raising = (values: typeof all) =>
+    Object.keys(values.workloads).filter(
+      (name) => values.workloads[name]!.command[1] === "/programs/open-files.sh",
+    );
+  assert.deepEqual(raising(valuesOf({ rbd })), ["volume-rbd"]);
+  assert.deepEqual(raising(valuesOf({ nfs })), []);
+});
+
 test("the shares of NFS are a file, one on each line", () => {
   assert.equal(all.files["nfs.shares"], "10.0.0.9:/a\n10.0.0.9:/b\n");
   assert.match(group("nfs"), /^nfs_shares_config = \/etc\/cinder\/nfs\.shares$/m);

@@ -106,6 +106,12 @@ test("only what lies in Ceph is told to clients by its place", () => {
   assert.doesNotMatch(valuesOf("ReadWriteMany").files["glance-api.conf"]!, direct);
 });
 
+test("with Ceph, the API raises its limit of open files", () => {
+  const { command, volumes } = valuesWith({ fast: { type: "rbd", ...ceph } }).workloads.api!;
+  assert.deepEqual(command.slice(0, 2), ["sh", "/programs/open-files.sh"]);
+  assert.ok(volumes!.programs!.files!.includes("open-files.sh"));
+});
+
 test("tables are widened before the new release starts, and narrowed once the old one is gone", () => {
   const { jobs } = valuesOf("ReadWriteMany");
   assert.deepEqual(jobs!["db-sync"]!.command, ["sh", "/programs/glance_db.sh"]);

@@ -31,7 +31,7 @@ async function run(program: string, args: string[], commands: Record<string, str
     mkdirSync(join(root, folder), { recursive: true });
   writeFileSync(
     join(root, "etc/resolv.conf"),
-    "search openstack.svc.cluster.test svc.cluster.test cluster.test\n",
+    "search openstack.svc.cluster.test svc.cluster.test cluster.test svc.corp.example\n",
   );
   writeFileSync(join(root, "calls"), "");
   for (const [name, text] of Object.entries(commands)) {

@@ -16,7 +16,8 @@ tls="--private-key=$identity --certificate=$identity --ca-cert=$identity"
 control() { ovs-appctl --timeout=10 --target=/run/ovn/server.ctl "$@"; }
 
 # OVN asks the name server itself, and does not complete names as other programs do.
-domain=$(sed -n 's/^search .*[[:space:]]svc\.\([^[:space:]]*\).*/.\1/p' /etc/resolv.conf)
+# The first search domain is NAMESPACE.svc.DOMAIN; the node's own, which may look alike, come last.
+domain=$(sed -n 's/^search [^.]*\.svc\.\([^[:space:]]*\).*/.\1/p' /etc/resolv.conf)
 peer() { echo "ssl:${service%%.*}-$1.$service$domain:$peer_port"; }
 peers() {
   number=0
