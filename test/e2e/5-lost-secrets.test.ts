@@ -55,3 +55,27 @@ test("The cloud works with the new keys", async () => {
     );
   assert.deepEqual(Object.keys(await up()), ["unchanged"]);
 });
+
+test("RabbitMQ gets its cookie back, and accepts the operator's new administrator", async () => {
+  const names = ["queue-erlang-cookie", "queue-default-user"];
+  const [cookie, administrator] = await Promise.all(names.map(secret));
+  await kubectl("delete", "secrets", "-n", namespace, ...names);
+  const [other] = await eventually("new Secrets", 60, () => Promise.all(names.map(secret)));
+  assert.notDeepEqual(other, cookie);
+
+  await follow(step("add_user"), step(".erlang.cookie"));
+
+  assert.deepEqual(await secret("queue-erlang-cookie"), cookie);
+  assert.notEqual((await secret("queue-default-user")).username, administrator.username);
+  const policy = ["-n", namespace, "policies.rabbitmq.com/nova-quorum"];
+  await kubectl(
+    "patch",
+    ...policy,
+    "--type=merge",
+    '--patch={"spec": {"definition": {"delivery-limit": 21}}}',
+  );
+  const list = ["queue-server-0", "-c", "rabbitmq", "--", "rabbitmqctl", "list_policies", "--vhost=nova"];
+  await eventually("the operator applies a change", 90, async () =>
+    (await kubectl("exec", "-n", namespace, ...list)).includes('"delivery-limit":21'),
+  );
+});
