@@ -1469,7 +1469,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-0dabd0420584
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-e243daf912bd
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1481,7 +1481,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-0dabd0420584
+  name: keystone-deregister-e243daf912bd
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1663,7 +1663,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-deregister-programs-d09d7a2879e3
+                  name: keystone-deregister-programs-58722e6c4360
         - emptyDir: {}
           name: state
 ---
@@ -2170,7 +2170,7 @@ metadata:
   name: keystone-conf-cb7a64f22fec
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-d09d7a2879e3
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-58722e6c4360
 apiVersion: v1
 data:
   administrator.py: |
@@ -2248,11 +2248,11 @@ data:
     def main(region, namespace, user_domain, *deployed):
         identity = connect()
         domain = identity.find("domain", user_domain)
-        all_endpoints = identity.list("endpoint")
-        own_regions = {region, *owners_of(all_endpoints, namespace)}
+        own_regions = {region, *owners_of(identity.list("endpoint"), namespace)}
         # Object storage first: a retry could no longer tell from the other services that a former region was this cloud's.
         for service in sorted(identity.list("service"), key=lambda one: one.get("description") != OBJECT_STORAGE):
-            endpoints = [endpoint for endpoint in all_endpoints if endpoint["service_id"] == service["id"]]
+            # Not taken from the list of all endpoints, which Keystone's list_limit may truncate.
+            endpoints = identity.list("endpoint", service_id=service["id"])
             owners = owners_of(endpoints, namespace)
             if service.get("description") == OBJECT_STORAGE:
                 # It runs elsewhere, so its URLs do not identify it.
@@ -2348,7 +2348,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-programs-d09d7a2879e3
+  name: keystone-deregister-programs-58722e6c4360
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-fernet-setup-programs-f1d052aadaeb

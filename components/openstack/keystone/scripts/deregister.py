@@ -31,11 +31,11 @@ def owners_of(endpoints, namespace):
 def main(region, namespace, user_domain, *deployed):
     identity = connect()
     domain = identity.find("domain", user_domain)
-    all_endpoints = identity.list("endpoint")
-    own_regions = {region, *owners_of(all_endpoints, namespace)}
+    own_regions = {region, *owners_of(identity.list("endpoint"), namespace)}
     # Object storage first: a retry could no longer tell from the other services that a former region was this cloud's.
     for service in sorted(identity.list("service"), key=lambda one: one.get("description") != OBJECT_STORAGE):
-        endpoints = [endpoint for endpoint in all_endpoints if endpoint["service_id"] == service["id"]]
+        # Not taken from the list of all endpoints, which Keystone's list_limit may truncate.
+        endpoints = identity.list("endpoint", service_id=service["id"])
         owners = owners_of(endpoints, namespace)
         if service.get("description") == OBJECT_STORAGE:
             # It runs elsewhere, so its URLs do not identify it.
