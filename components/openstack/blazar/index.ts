@@ -5,7 +5,7 @@ import { untilListening } from "../../service/await-connections";
 import { environmentName } from "../../service/configuration";
 import { consumer, type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
-import { environment, PROGRAMS, pythonCommand } from "../../service/program";
+import { environment, importable, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { serviceDomain, serviceProject, nativeHeartbeat } from "../../service/shared-config";
 import { endpoints } from "./definition";
@@ -38,6 +38,7 @@ export function blazar({
     name: environmentName("DEFAULT", "os_admin_password"),
     ...{ secret: "blazar-keystone", key: "password" },
   };
+  const wrapper = importable("internal_keystone.py");
   return {
     name: "blazar",
     catalog: [{ type: endpoints.api.type, name: "blazar", workload: "api", path: "/v1" }],
@@ -49,11 +50,11 @@ export function blazar({
         port: endpoints.api.port,
         env: [
           password,
-          { name: "PYTHONPATH", value: PROGRAMS },
+          ...wrapper.env,
           { name: "APPLICATION", value: "blazar.api.wsgi_app:init_app" },
           ...nativeHeartbeat(release),
         ],
-        volumes: { programs: { path: PROGRAMS, files: ["internal_keystone.py"] } },
+        volumes: wrapper.volumes,
         dependsOn: ["StatefulSet/manager"],
       }),
       // Begins and ends leases. Two would do it twice.

@@ -70,9 +70,8 @@ export function libvirt(args: LibvirtCompute, vencrypt: boolean): Workload {
       secrets: { path: "/etc/libvirt/secrets", host: `${persistent}/secrets` },
       groups: { path: "/sys/fs/cgroup", host: "/sys/fs/cgroup" },
       ...(vencrypt ? consoleVolume : {}),
-      ...(serversMove(args)
-        ? { certificates: certificatesVolume, programs: programs("node-address.sh") }
-        : {}),
+      ...(serversMove(args) ? { certificates: certificatesVolume } : {}),
+      programs: programs("open-files.sh", ...(serversMove(args) ? ["node-address.sh"] : [])),
       ...keyVolumes(args),
     },
   };

@@ -808,7 +808,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-libvirt-programs-5fe7e9494fdc
+                  name: nova-libvirt-programs-6ac2069b3adf
         - hostPath:
             path: /var/lib/libvirt/etc/secrets
             type: DirectoryOrCreate
@@ -5708,7 +5708,7 @@ metadata:
   name: nova-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-5fe7e9494fdc
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-libvirt-programs-6ac2069b3adf
 apiVersion: v1
 data:
   libvirt-state.sh: |
@@ -5832,15 +5832,6 @@ data:
     # Debian's udev leaves the device to a group whose number differs between node and image, also after each upgrade of its package.
     open_kvm() { [ ! -c /dev/kvm ] || chmod 0666 /dev/kvm; }
 
-    # QEMU inherits these.
-    set_limits() {
-      # As a process of the node. With the pod's value, the OOM killer would spare instances and kill the node's daemons.
-      echo 0 >/proc/self/oom_score_adj || true
-      # containerd 2 allows 1,024 open files, and librbd has a socket for each disk and OSD.
-      hard=$(prlimit --nofile --output HARD --noheadings)
-      prlimit --pid $$ --nofile="$((hard < 65536 ? hard : 65536)):"
-    }
-
     # In version 1 of control groups a server begins in some of its libvirtd's, and ends with the pod where these are the pod's.
     leave_groups() {
       [ ! -f /sys/fs/cgroup/cgroup.controllers ] || return 0
@@ -5885,12 +5876,17 @@ data:
       # It stays in the pod's groups, and ends with them.
       while sleep 60; do
         trim_consoles
-        prune_logs
         open_kvm
       done &
+      while :; do
+        prune_logs
+        sleep 86400
+      done &
       leave_groups
-      set_limits
-      exec unshare --uts sh "$0" serve
+      # QEMU inherits this. With the pod's value, the OOM killer would spare instances and kill the node's daemons.
+      echo 0 >/proc/self/oom_score_adj || true
+      # It inherits the limit too: librbd has a socket for each disk and OSD.
+      exec unshare --uts sh "${0%/*}/open-files.sh" sh "$0" serve
     }
 
     # With a host name of its own.
@@ -5915,6 +5911,18 @@ data:
     }
 
     "$@"
+  open-files.sh: |
+    #!/bin/sh
+    # Runs a command with a soft limit of 65,536 open files, or with the hard limit if that is lower:
+    #
+    #   open-files.sh COMMAND ARGUMENT...
+    #
+    # Kubernetes has no setting for this, and containerd 2 leaves it at 1,024.
+    # shellcheck disable=SC3045 # dash, bash and BusyBox have these flags, while an image may lack prlimit.
+    set -eu
+    hard=$(ulimit -H -n)
+    ulimit -S -n "$((hard < 65536 ? hard : 65536))"
+    exec "$@"
 immutable: true
 kind: ConfigMap
 metadata:
@@ -5926,7 +5934,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-libvirt-programs-5fe7e9494fdc
+  name: nova-libvirt-programs-6ac2069b3adf
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2

@@ -121,9 +121,3 @@ test("a key of Ceph becomes a secret of libvirt's that only root may read", asyn
     assert.match(readFileSync(`${file}.xml`, "utf8"), new RegExp(`<uuid>${uuid}</uuid>`));
   });
 });
-
-test("libvirtd may open as many files as its hard limit allows", async () => {
-  const script = `ulimit -Sn 100 && ulimit -Hn 2000 && set -- set_limits && . "$0" && ulimit -Sn`;
-  const { stdout } = await attempt("sh", ["-c", script, join(programs, "libvirt.sh")]);
-  assert.equal(stdout, "2000\n");
-});

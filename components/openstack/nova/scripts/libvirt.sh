@@ -101,15 +101,6 @@ prune_logs() {
 # Debian's udev leaves the device to a group whose number differs between node and image, also after each upgrade of its package.
 open_kvm() { [ ! -c /dev/kvm ] || chmod 0666 /dev/kvm; }
 
-# QEMU inherits these.
-set_limits() {
-  # As a process of the node. With the pod's value, the OOM killer would spare instances and kill the node's daemons.
-  echo 0 >/proc/self/oom_score_adj || true
-  # containerd 2 allows 1,024 open files, and librbd has a socket for each disk and OSD.
-  hard=$(prlimit --nofile --output HARD --noheadings)
-  prlimit --pid $$ --nofile="$((hard < 65536 ? hard : 65536)):"
-}
-
 # In version 1 of control groups a server begins in some of its libvirtd's, and ends with the pod where these are the pod's.
 leave_groups() {
   [ ! -f /sys/fs/cgroup/cgroup.controllers ] || return 0
@@ -154,12 +145,17 @@ CONF
   # It stays in the pod's groups, and ends with them.
   while sleep 60; do
     trim_consoles
-    prune_logs
     open_kvm
   done &
+  while :; do
+    prune_logs
+    sleep 86400
+  done &
   leave_groups
-  set_limits
-  exec unshare --uts sh "$0" serve
+  # QEMU inherits this. With the pod's value, the OOM killer would spare instances and kill the node's daemons.
+  echo 0 >/proc/self/oom_score_adj || true
+  # It inherits the limit too: librbd has a socket for each disk and OSD.
+  exec unshare --uts sh "${0%/*}/open-files.sh" sh "$0" serve
 }
 
 # With a host name of its own.
