@@ -31,3 +31,13 @@ export function changed(
   const part = value[key!] as JsonObject;
   return { ...value, [key!]: path.length > 0 ? changed(part, path, change) : change(part) };
 }
+
+/** A copy with each container and init container changed. Objects without a pod template are returned as they are. */
+export function mapContainers(object: KubeObject, change: (container: JsonObject) => JsonObject): KubeObject {
+  if (!podSpec(object)) return object;
+  return changed(object as JsonObject, pathOfPods(object)!, (pod) => {
+    const lists = ["initContainers", "containers"].filter((list) => Array.isArray(pod[list]));
+    const entries = lists.map((list) => [list, (pod[list] as JsonObject[]).map(change)]);
+    return { ...pod, ...Object.fromEntries(entries) };
+  }) as KubeObject;
+}

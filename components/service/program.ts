@@ -26,12 +26,8 @@ export const isRecent = (path: string, minutes = 2): string[] => [
 /** The command that ends once no client is connected to a port of its pod, and none comes any more. */
 export const noClients = (port: number): string[] => ["sh", `${PROGRAMS}/no-clients.sh`, `${port}`];
 
-/** A command that may open many files and sockets, for programs that do not raise their own limit. */
-export const withManyFiles = (...command: string[]): string[] => [
-  "sh",
-  `${PROGRAMS}/open-files.sh`,
-  ...command,
-];
+/** The launcher for programs that open many files and sockets, and do not raise their own limit. */
+export const manyFiles = ["sh", `${PROGRAMS}/open-files.sh`];
 
 /** Where a program listens that leaves its port to the proxy: far above those of all services. */
 export const portBehindProxy = (port: number): number => port + 10000;

@@ -18,6 +18,7 @@ import { hostDatabasePolicies } from "./host-network";
 import { decoupleJobs } from "./job-config";
 import { limitsSecrets } from "./limits";
 import type { DatabaseMetrics } from "./metrics";
+import { manyFiles } from "./program";
 import { withProgramFolders } from "./program-folders";
 import { reconfiguredComponents } from "./reconfigured";
 import { internalUrl } from "./service-url";
@@ -191,6 +192,7 @@ export class OpenStackService extends pulumi.ComponentResource {
         namespace: args.namespace,
         values: withProgramFolders(values),
         patches: args.patches,
+        launchers: [manyFiles, ...(description.launchers ?? [])],
         transformers: { resources: hostDatabasePolicies(values, args.database) },
         // After the patches: one that opens all of a service's NetworkPolicies must not open memcached.
         postRender: (objects, rendered) => [

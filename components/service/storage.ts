@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { objectName } from "../chart/name-settings";
 import type { Claim, Egress, Pod, ServiceDescription, Workload } from "./description";
-import { withManyFiles } from "./program";
+import { manyFiles } from "./program";
 
 /* Storage that several services use, as settings name it, and what their pods need for it. Credentials are Secrets that
    the operator makes in the namespace of the services. */
@@ -64,7 +64,7 @@ export function ceph(service: string, name: string, { user, secret, monitors }: 
 /** A workload that transfers RBD images. Each transfer has a socket to every OSD that it touches. */
 export const rbdClient = (workload: Workload): Workload => ({
   ...workload,
-  command: (...args) => withManyFiles(...workload.command(...args)),
+  command: (...args) => [...manyFiles, ...workload.command(...args)],
 });
 
 export const s3Bucket = z.strictObject({

@@ -6,8 +6,17 @@ import { objectsOf, previewFromNothing, type Step } from "../support/preview";
 
 const replace = (kind: string, name: string, path: string, value: string) => ({
   target: { kind, name },
-  patch: [{ op: "replace", path: `/spec/template/spec/${path}`, value }],
+  patch: [
+    {
+      op: "replace",
+      path: `${kind === "CronJob" ? "/spec/jobTemplate" : ""}/spec/template/spec/${path}`,
+      value,
+    },
+  ],
 });
+
+const neutronConf = "--config-file=/etc/neutron/neutron.conf";
+const agentConf = "--config-file=/etc/neutron/neutron_ovn_metadata_agent.ini";
 
 let preview: { steps: Step[]; diagnostics: { severity: string; message: string }[] };
 
@@ -25,6 +34,25 @@ before(async () => {
         ),
         replace("DaemonSet", "nova-libvirt", "volumes/6/hostPath/path", "/srv/logs"),
       ],
+    },
+    "genestack:glance": {
+      stores: {
+        ceph: { type: "rbd", pool: "images", user: "glance", monitors: ["192.0.2.1"], secret: "ceph" },
+      },
+      patches: [replace("Deployment", "glance-api", "containers/0/command/1", "--config-file")],
+    },
+    "genestack:neutron": {
+      patches: [
+        replace("Deployment", "neutron-api", "containers/0/command/3", neutronConf),
+        replace("DaemonSet", "neutron-metadata-agent", "containers/0/command/3", agentConf),
+        replace("CronJob", "neutron-ovn-repair", "containers/0/command/6", neutronConf),
+      ],
+      ovn: {
+        patches: [
+          replace("DaemonSet", "ovn-vswitchd", "containers/0/command/3", "-vconsole:dbg"),
+          replace("StatefulSet", "ovn-nb", "containers/0/command/3", "own.ovsschema"),
+        ],
+      },
     },
   });
   assert.equal(code, 0, stdout + stderr);
@@ -51,5 +79,18 @@ test("The preview names the item that each of them addresses", () => {
   const items = preview.diagnostics
     .filter(({ severity }) => severity === "warning")
     .flatMap(({ message }) => /addresses "(.*)" by an index/.exec(message)?.[1] ?? []);
-  assert.deepEqual(items, ["--processes=2", "--harakiri=300", "OS_DEFAULT__MY_IP", "logs"]);
+  const expected = [
+    ...["--processes=2", "--harakiri=300", "OS_DEFAULT__MY_IP", "logs"],
+    ...["--config-file", neutronConf, agentConf, neutronConf, "-vconsole:info", "ovn-nb.ovsschema"],
+  ];
+  assert.deepEqual(items.sort(), expected.sort());
+});
+
+test("Patched commands keep the launchers that were added since", () => {
+  assert.deepEqual(podOf("glance-api").containers[0].command.slice(0, 5), [
+    ...["sh", "/programs/open-files.sh", "/var/lib/openstack/bin/python", "/programs/auth_middleware.py"],
+    "/var/lib/openstack/bin/glance-api",
+  ]);
+  const vswitchd = podOf("ovn-vswitchd").containers[0].command;
+  assert.deepEqual([vswitchd[1], vswitchd[5]], ["/programs/open-files.sh", "-vconsole:dbg"]);
 });

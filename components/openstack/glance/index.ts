@@ -90,16 +90,17 @@ const port = endpoints.api.port;
 /** Most requests are uploads and downloads, which need the database only at their start and end. */
 const requestsPerWorker = 64;
 
+const launcher = (usesS3: boolean): string[] =>
+  pythonCommand("auth_middleware.py", ...(usesS3 ? [`${PROGRAMS}/glance_s3.py`] : []));
+
 /** Until 2026.1. Under uWSGI, older releases break chunked uploads, snapshots among them. */
 const standalone = (usesS3: boolean): Workload => ({
-  command: () =>
-    pythonCommand(
-      "auth_middleware.py",
-      ...(usesS3 ? [`${PROGRAMS}/glance_s3.py`] : []),
-      `${environment}/bin/glance-api`,
-      "--config-file",
-      "/etc/glance/glance-api.conf",
-    ),
+  command: () => [
+    ...launcher(usesS3),
+    `${environment}/bin/glance-api`,
+    "--config-file",
+    "/etc/glance/glance-api.conf",
+  ],
   port,
   portOption: "bind_port",
 });
@@ -173,6 +174,7 @@ export function glance({
     messaging: true,
     clients: [keyManagerClient],
     limits,
+    launchers: [launcher(usesS3)],
     workloads: {
       api: {
         ...(usesRbd ? rbdClient(server) : server),

@@ -14,7 +14,7 @@ import { neutronConfig } from "./config";
 import { endpoints } from "./definition";
 import { metrics } from "./metrics";
 import { networkOf, type NeutronSpec } from "./settings";
-import { metadataAgent, neutronWorkloads, ovnRepair, ovnSync } from "./workloads";
+import { launchers, metadataAgent, neutronWorkloads, ovnRepair, ovnSync } from "./workloads";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface NeutronArgs<Given = {}> extends OpenStackServiceArgs<Checked<"neutron", Given>>, Network {
@@ -93,6 +93,7 @@ export function neutron(args: NeutronSurroundings) {
     messaging: true,
     clients: ["nova", "placement", ...(args.named ? ["designate"] : [])],
     workloads: { ...neutronWorkloads(args), "metadata-agent": metadataAgent(args, metadata) },
+    launchers: Object.values(launchers),
     checksUpgrades: true,
     // Whatever a release removes from the schema stayed in Newton's (2016): before the rollout is the time for all of it.
     migrations: {

@@ -14,6 +14,15 @@ import type { NeutronSurroundings } from "./index";
 const files = ["neutron.conf", "ml2_conf.ini"];
 const withFiles = files.map((file) => `--config-file=/etc/neutron/${file}`);
 
+export const launchers = {
+  server: pythonCommand("auth_middleware.py", `${PROGRAMS}/neutron_server.py`),
+  agent: pythonCommand("metadata_agent.py"),
+  sync: [
+    ...pythonCommand("ovn_lock.py", ovnIdentity.file),
+    ...pythonCommand("ovn_drop_group.py", ovnIdentity.file),
+  ],
+};
+
 /**
  * The API and what works in the background. No agent of Neutron's speaks to it over the queue, as OVN's controllers take
  * its place: it has no work of a queue in hand, and scales as other APIs do.
@@ -33,11 +42,7 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
         portOption: "bind_port",
         requests: (workers) => workers * requestsPerWorker,
         command: () =>
-          withOvnAddresses(
-            ...pythonCommand("auth_middleware.py", `${PROGRAMS}/neutron_server.py`),
-            `${environment}/bin/neutron-server`,
-            ...withFiles,
-          ),
+          withOvnAddresses(...launchers.server, `${environment}/bin/neutron-server`, ...withFiles),
       },
     };
   const application = args.release < "2026.2" ? "neutron_api:from_factory" : "neutron_api:from_module";
@@ -72,12 +77,7 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
   };
 }
 
-const syncCommand = [
-  ...pythonCommand("ovn_lock.py", ovnIdentity.file),
-  ...pythonCommand("ovn_drop_group.py", ovnIdentity.file),
-  `${environment}/bin/neutron-ovn-db-sync-util`,
-  ...withFiles,
-];
+const syncCommand = [...launchers.sync, `${environment}/bin/neutron-ovn-db-sync-util`, ...withFiles];
 
 /** A pod whose script decides whether to run the sync in repair mode. */
 const syncPod = (args: NeutronSurroundings, script: string, ...words: string[]): Pod => ({
@@ -120,12 +120,11 @@ export function metadataAgent(
         ca_cert: nodeIdentity.ca,
       }
     : { connection: southbound, private_key: shared, certificate: shared, ca_cert: shared };
-  const wrapper = args.release < "2025.2" ? pythonCommand("metadata_agent.py") : [];
   const agent: Workload = {
     kind: "DaemonSet",
     command: () =>
       withOvnAddresses(
-        ...wrapper,
+        ...(args.release < "2025.2" ? launchers.agent : []),
         `${environment}/bin/neutron-ovn-metadata-agent`,
         `--config-file=/etc/neutron/${file}`,
       ),

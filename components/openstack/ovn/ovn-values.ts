@@ -1,7 +1,7 @@
 import { withMemoryLimit } from "../../infrastructure/resources";
 import { awaitConnections, ovnTarget } from "../../service/await-connections";
 import { nodeCaJob } from "../../service/node-ca";
-import { programs, programText, pythonCommand, withManyFiles } from "../../service/program";
+import { manyFiles, programs, programText, pythonCommand } from "../../service/program";
 import {
   type PodValues,
   type ServiceValues,
@@ -97,10 +97,11 @@ function database(name: "nb" | "sb", { servers, storage, retain, namespace }: Ar
   return {
     kind: "StatefulSet",
     // Each node has several connections to the southbound database.
-    command: withManyFiles(
+    command: [
+      ...manyFiles,
       ...["sh", "/programs/ovn-database.sh", database, schema],
       ...[`${clients}`, `${peers}`, `ovn-${name}.${namespace}.svc`, `${servers}`],
-    ),
+    ],
     port: clients,
     peerPort: peers,
     ownAddresses: true,
@@ -227,12 +228,13 @@ function ovsdb({ images }: Args): WorkloadValues {
 function vswitchd({ images, datapath, providerNetworks }: Args): WorkloadValues {
   const socket = `${openvswitchFolder}/vswitchd.ctl`;
   // It has a thread with descriptors of its own for each CPU, and with some datapaths a socket for each port.
-  const command = withManyFiles(
+  const command = [
+    ...manyFiles,
     "ovs-vswitchd",
     `unix:${openvswitchFolder}/db.sock`,
     `--unixctl=${socket}`,
     ...logs,
-  );
+  ];
   const addresses = Object.values(providerNetworks).flatMap(({ bridge, address }) =>
     address ? [`${bridge}=${address}`] : [],
   );
@@ -267,6 +269,10 @@ function vswitchd({ images, datapath, providerNetworks }: Args): WorkloadValues 
   };
 }
 
+const sbctlOptions = (keys: string[]): string[] => ["env", `OVN_SBCTL_OPTIONS=${keys.join(" ")}`];
+
+export const ovnLaunchers = [manyFiles, sbctlOptions(tls), sbctlOptions(nodeTls)];
+
 /** Turns what OVN says into flows of the node's Open vSwitch, over sockets in its folder: it needs no powers for that. */
 function controller({ southbound, ...args }: Args, role: "gateway" | "host"): WorkloadValues {
   const { datapath, tunnel, tunnelNetwork, mtu, providerNetworks } = args;
@@ -282,7 +288,7 @@ function controller({ southbound, ...args }: Args, role: "gateway" | "host"): Wo
       ...ownOpenvswitch,
       chassis: {
         command: [
-          ...["env", `OVN_SBCTL_OPTIONS=${keys.join(" ")}`],
+          ...sbctlOptions(keys),
           ...["sh", "/programs/ovn-addresses.sh", "sh", "/programs/ovn-chassis.sh"],
           ...[datapath === "system" ? "system" : "netdev", tunnel, role, ...networks],
         ],
