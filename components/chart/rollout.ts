@@ -38,7 +38,7 @@ export function awaitRollouts(
   };
   const waitIfRolling = async (urn: string, key: string): Promise<void> => {
     const all = await existing();
-    const unfinished = all.find((one) => keyOf(one) === key && isRolling(podOwnerOf(one, all)));
+    const unfinished = all.find((one) => keyOf(one) === key && isRolling(one, podOwnerOf(one, all)));
     const workload = updated.get(urn) ?? unfinished;
     if (!workload || !isAwaited(workload)) return;
     if (updated.has(urn) && workload.kind === "MariaDB") await sleep(operatorSeconds * 1000);
@@ -93,19 +93,18 @@ function podOwnerOf(object: KubeObject, all: KubeObject[]): KubeObject {
 }
 
 /** Unlike `kubectl rollout status`, this ignores pods that became unready after their rollout, as on a lost node. */
-function isRolling(workload: KubeObject): boolean {
-  const { kind, spec, status = {} } = workload;
-  // Kubernetes does not advance currentRevision with this strategy, which Galera's StatefulSet has.
-  if (spec.updateStrategy?.type === "OnDelete")
-    return status.updatedReplicas > 0 && status.updatedReplicas < spec.replicas;
+function isRolling(workload: KubeObject, podOwner: KubeObject): boolean {
+  const { kind, spec, status = {} } = podOwner;
+  // With Galera's strategy, currentRevision does not advance, and updatedReplicas omits a pod that terminates on a lost node.
+  if (spec.updateStrategy?.type === "OnDelete") return reasonOf(workload, "Updated") === "Updating";
   if (kind === "StatefulSet") return status.currentRevision !== status.updateRevision;
-  const progress = progressOf(workload);
+  const progress = reasonOf(workload, "Progressing");
   return progress !== undefined && progress !== "NewReplicaSetAvailable";
 }
 
-function progressOf({ status }: KubeObject): string | undefined {
+function reasonOf({ status }: KubeObject, condition: string): string | undefined {
   const conditions: { type: string; reason: string }[] = status?.conditions ?? [];
-  return conditions.find(({ type }) => type === "Progressing")?.reason;
+  return conditions.find(({ type }) => type === condition)?.reason;
 }
 
 const keyOf = ({ kind, metadata }: Partial<KubeObject>): string =>
@@ -146,7 +145,7 @@ async function awaitRollout(workload: KubeObject, timeout: string, flags: string
   void pulumi.log.info(`waiting for the rollout of ${name}`, undefined, undefined, true);
   try {
     // `rollout status` would fail at once, and end the update before it has applied what these pods lack.
-    if (progressOf(workload) === "ProgressDeadlineExceeded")
+    if (reasonOf(workload, "Progressing") === "ProgressDeadlineExceeded")
       await kubectl("wait", ...target, "--for=condition=Progressing");
     // Ready also holds while the update of its pods is still pending.
     if (kind === "MariaDB") await kubectl("wait", ...target, "--for=condition=Updated");

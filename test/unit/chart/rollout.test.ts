@@ -153,10 +153,15 @@ test("An unchanged server is awaited only while its pods have different revision
   };
   const galera = { replicas: 3, updateStrategy: { type: "OnDelete" } };
   const revisions = { currentRevision: "a", updateRevision: "b" };
-  assert.equal(await waits(mariadb(), "it", galera, { ...revisions, updatedReplicas: 1 }), true);
-  // The operator has finished, or does not start because a node is down.
-  for (const updatedReplicas of [3, undefined])
-    assert.equal(await waits(mariadb(), "it", galera, { ...revisions, updatedReplicas }), false);
+  const galeraWaits = (reason, updatedReplicas) => {
+    const status = { conditions: [{ type: "Updated", reason }] };
+    return waits({ ...mariadb(), status }, "it", galera, { ...revisions, updatedReplicas });
+  };
+  assert.equal(await galeraWaits("Updating", 1), true);
+  assert.equal(await galeraWaits("Updated", 3), false);
+  // A node is lost: its pod is terminating, and the operator starts no rollout.
+  assert.equal(await galeraWaits("Updated", 2), false);
+  assert.equal(await galeraWaits("PendingUpdate", undefined), false);
   assert.equal(await waits(mariadb(), "it", {}, revisions), true);
   assert.equal(await waits(mariadb({ "pulumi.com/skipAwait": "true" }), "it", {}, revisions), false);
   assert.equal(await waits(rabbitmq, "it-server", {}, revisions), true);
