@@ -22,6 +22,7 @@ interface Pod {
   spec: { containers: { name: string; image: string }[] };
   status: {
     phase: string;
+    conditions?: { type: string; status: string }[];
     containerStatuses?: { name: string; imageID: string; ready: boolean }[];
   };
 }
@@ -47,6 +48,8 @@ const isLasting = ({ metadata, status }: Pod): boolean =>
   metadata.labels?.["batch.kubernetes.io/job-name"] === undefined;
 
 function containersOf({ metadata, spec, status }: Pod): RunningContainer[] {
+  // On a lost node, the containers keep their last status.
+  const isUnready = status.conditions?.some(({ type, status }) => type === "Ready" && status !== "True");
   return spec.containers.map(({ name, image }) => {
     const state = status.containerStatuses?.find((one) => one.name === name);
     return {
@@ -54,7 +57,7 @@ function containersOf({ metadata, spec, status }: Pod): RunningContainer[] {
       service: metadata.labels?.["app.kubernetes.io/name"],
       image,
       digest: /sha256:[0-9a-f]{64}$/.exec(state?.imageID ?? "")?.[0],
-      ready: state?.ready ?? false,
+      ready: !isUnready && (state?.ready ?? false),
     };
   });
 }

@@ -19,8 +19,9 @@ export function isReady({ status }: KubeObject): boolean {
   return !conditions.some(({ type, status }) => type === "Ready" && status !== "True");
 }
 
-/** Kubernetes sets these for a node's condition, and removes them again. */
-const isTemporary = ({ key }: Taint): boolean => /^node\.(cloudprovider\.)?kubernetes\.io\//.test(key);
+/** Kubernetes sets these for a node's condition, and Cilium or a CSI driver while its agent is not ready. They remove them again. */
+const isTemporary = ({ key }: Taint): boolean =>
+  /^node\.(cloudprovider\.)?kubernetes\.io\/|\/agent-not-ready$/.test(key);
 
 const tolerates = ({ key, operator, value = "", effect }: Toleration, taint: Taint): boolean =>
   (!effect || effect === taint.effect) &&

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { componentsOf, reportOf } from "../../../cli/versions/components";
 import { packageOf } from "../../../cli/versions/packages";
-import type { RunningContainer } from "../../../cli/versions/pods";
+import { readPods, type RunningContainer } from "../../../cli/versions/pods";
 import { maintenanceOf } from "../../../releases/maintenance";
 import { imageOf, imagesOf } from "../../../settings/images";
 import { readSettings } from "../../../settings/read";
@@ -82,7 +82,7 @@ test("An image that a patch gives a server is no drift", () => {
   assert.deepEqual([drifting({}), drifting({ cache })], [["memcached"], []]);
 });
 
-test("A package's version is read from a pod, and what is not known is said", async (context) => {
+function folderOnPath(context) {
   const folder = mkdtempSync(join(tmpdir(), "genestack-versions-"));
   const path = process.env.PATH;
   process.env.PATH = `${folder}:${path}`;
@@ -90,6 +90,11 @@ test("A package's version is read from a pod, and what is not known is said", as
     process.env.PATH = path;
     rmSync(folder, { recursive: true });
   });
+  return folder;
+}
+
+test("A package's version is read from a pod, and what is not known is said", async (context) => {
+  const folder = folderOnPath(context);
   const running = [container(), { ...glance, ready: false }, container({ image: haproxy })];
   const [keystone, unready, proxy] = componentsOf(settings, running);
   const answered = (script: string, component = keystone!) => {
@@ -102,4 +107,19 @@ test("A package's version is read from a pod, and what is not known is said", as
   assert.equal(await answered("echo ls: No such file or directory >&2; exit 2"), "not in the image");
   assert.equal(await answered("echo 'Error from server (Forbidden)' >&2; exit 1"), "exec is forbidden");
   assert.equal(await answered("echo error dialing backend >&2; exit 1"), "no response");
+});
+
+test("A pod on a lost node is not ready, whatever its containers last reported", async (context) => {
+  const folder = folderOnPath(context);
+  const items = ["True", "False"].map((status) => ({
+    metadata: { name: status },
+    spec: { containers: [{ name: "compute" }] },
+    status: {
+      conditions: [{ type: "Ready", status }],
+      containerStatuses: [{ name: "compute", ready: true }],
+    },
+  }));
+  writeFileSync(join(folder, "kubectl"), `#!/bin/sh\necho '${JSON.stringify({ items })}'\n`, { mode: 0o755 });
+  const [running, lost] = await readPods(settings);
+  assert.deepEqual([running.ready, lost.ready], [true, false]);
 });

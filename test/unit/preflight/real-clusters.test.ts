@@ -80,6 +80,10 @@ test("a node under maintenance stops a first update only", () => {
       node("c", { taints: [{ key: "node.kubernetes.io/disk-pressure", effect: "NoSchedule" }] }),
       "disk-pressure",
     ],
+    [
+      node("c", { taints: [{ key: "node.cilium.io/agent-not-ready", effect: "NoSchedule" }] }),
+      "agent-not-ready",
+    ],
     [node("c", {}, {}, { allocatable: { memory: "2000000Ki" } }), "too small"],
   ] as const) {
     const found = checkNodes({ nodes: [node("a"), node("b"), third] }, chosen());
