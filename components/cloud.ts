@@ -7,7 +7,7 @@ import { awaitRollouts, failUpdate, type KubeObject } from "./chart";
 import { bindCluster, type Target } from "./cluster/bind";
 import { cloudType } from "./cluster/deployed";
 import { guardDestroy } from "./cluster/destroy-guard";
-import { refuseImpossibleChanges } from "./infrastructure";
+import { guardDatabasePasswords, refuseImpossibleChanges } from "./infrastructure";
 import { createBackups } from "./install/backups";
 import { checkUpdate, type Declared, smallObjectsCreated } from "./install/checks";
 import { createGateway } from "./install/gateway";
@@ -126,6 +126,7 @@ function transformations(
       async () => (await target).flags ?? [],
       async () => (await objects).live,
     ),
+    guardDatabasePasswords(async () => (await objects).live),
     handOverNodes(target, checked, declared),
     pullImages(settings),
     placePods(settings),

@@ -1,6 +1,7 @@
 export { Cache, type CacheArgs } from "./cache";
 export { CertManager, type CertManagerArgs, certManagerVersion } from "./cert-manager";
 export { refuseImpossibleChanges } from "./changes";
+export { guardDatabasePasswords } from "./password-guard";
 export { Database, type DatabaseArgs } from "./database";
 export { DatabaseAccount } from "./database-account";
 export {
