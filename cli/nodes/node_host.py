@@ -1,5 +1,6 @@
 """A node as Nova and Neutron see it."""
 
+import moved_lock
 from cloud_apis import ApiError, Cloud, Json, quote
 from node_keys import needs_owner
 
@@ -119,6 +120,9 @@ class Host:
         status = server["status"]
         if server["id"] in self.failures:
             return {"blocker": self.failures[server["id"]]}
+        # The lock does not stop an administrator.
+        if moved_lock.has_moved(server.get("locked_reason")):
+            return {"blocker": f"it has moved since the restored backup; see {moved_lock.SECTION}"}
         if server[TASK] or status == "BUILD":
             return {"step": "wait"}
         if status == "VERIFY_RESIZE" and migration and self._is_own(server, migration):

@@ -1,4 +1,5 @@
 import { createHash, randomUUID } from "node:crypto";
+import { programText } from "../../components/service/program";
 import { UserError } from "../../lib/error";
 import { adminPassword, discover } from "../discover";
 import { readScripts, runScriptPod } from "../script-pod";
@@ -41,7 +42,10 @@ export async function connect(node: string, timeout: number): Promise<OpenStack>
       replacesEarlier: true,
       image,
       placement,
-      scripts: readScripts(__dirname, ["node.py", "node_host.py", "node_keys.py", "node_migrations.py"]),
+      scripts: {
+        ...readScripts(__dirname, ["node.py", "node_host.py", "node_keys.py", "node_migrations.py"]),
+        "moved_lock.py": programText("moved_lock.py"),
+      },
       input: { authUrl, cas, node, timeout, actions },
       env: [adminPassword],
       gracePeriod: 10,

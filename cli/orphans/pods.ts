@@ -15,9 +15,9 @@ export interface Pod {
 
 const namespace = "--namespace=openstack";
 
-export async function listPods(): Promise<Pod[]> {
+export async function listPods<Item = Pod>(): Promise<Item[]> {
   const args = ["get", "pods", namespace, "--selector=app.kubernetes.io/part-of=genestack", "--output=json"];
-  return (JSON.parse(await runKubectl(args, { timeout: 60 })) as { items: Pod[] }).items;
+  return (JSON.parse(await runKubectl(args, { timeout: 60 })) as { items: Item[] }).items;
 }
 
 /** Also the name of the pod's main container. */

@@ -82,13 +82,16 @@ function load(template: CronJob, restore: Restore, signal: AbortSignal): Promise
   );
 }
 
+/** Selects the workloads that a restore restarts. */
+export const statefulSelector = (services?: string[]): string =>
+  ["genestack.io/stateful", ...(services ? [`app.kubernetes.io/name in (${services.join()})`] : [])].join();
+
 async function restart(services: string[] | undefined, signal: AbortSignal): Promise<void> {
-  const labels = [
-    "genestack.io/stateful",
-    ...(services ? [`app.kubernetes.io/name in (${services.join()})`] : []),
-  ];
   const kinds = "statefulsets,daemonsets,deployments";
-  const found = await kubectl(["get", kinds, `--selector=${labels.join()}`, "--output=name"], detached);
+  const found = await kubectl(
+    ["get", kinds, `--selector=${statefulSelector(services)}`, "--output=name"],
+    detached,
+  );
   // As long as an update waits for a DaemonSet.
   await restartWorkloads(found.split("\n").filter(Boolean), { signal, minutes: 45 });
 }

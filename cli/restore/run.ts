@@ -17,6 +17,7 @@ import { restoreSetting, withSetting } from "../update/stack-file";
 import { findTarget, type Target } from "../update/target";
 import { chooseBackup } from "./choose";
 import { findTemplates, restoreDirectly } from "./direct";
+import { refuseLostNodes } from "./lost-nodes";
 import { reconcile } from "./reconcile";
 import { type Request, restoreNow, undoneServices, withRestore } from "./request";
 
@@ -58,6 +59,7 @@ async function restoreTarget(
   const { yes = false, allowChanges } = options;
   if (target.moves) await announceMove(target, services);
   const schedule = await findSchedule();
+  if (schedule) await refuseLostNodes(services);
   const request = await announceRestore(target, schedule, asked, services);
   if (!yes) requireTerminal("pass --yes");
   const needsUpdate = allowChanges || !isDeployed(target) || undoneServices(target, request)?.length !== 0;
@@ -145,9 +147,7 @@ async function announceRestore(
   console.log(await lossSince(schedule, moment, services));
   console.log("The contents of images, volumes and instances stay as they are. Affected services restart.");
   if (!services)
-    console.log(
-      "Instances return to their power state in the backup; see docs/restore.md#effects-on-running-resources.",
-    );
+    console.log("Running resources can be affected; see docs/restore.md#effects-on-running-resources.");
   return { point: moment, backup, services };
 }
 

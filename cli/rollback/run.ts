@@ -1,6 +1,7 @@
 import { withCloudLock } from "../cloud-lock";
 import { UsageError } from "../command";
 import { withResult } from "../output";
+import { refuseLostNodes } from "../restore/lost-nodes";
 import { reconcile } from "../restore/reconcile";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
@@ -36,6 +37,7 @@ async function rollBackTarget(
 ): Promise<RolledBack | undefined> {
   const { yes = false, allowChanges } = options;
   const { text, edit, baseline, newerJobs, backup } = await prepareRollback(target, update);
+  if (backup) await refuseLostNodes();
   console.log(text);
   if (!yes) requireTerminal("pass --yes");
   const change = {

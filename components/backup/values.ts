@@ -183,6 +183,7 @@ function restoreJob(args: BackupsArgs, database: DatabaseAccess, restore: Restor
   const name = restoreName(restore);
   const state = "restore-state.sh";
   const fetch = pythonCommand("restore_points.py", "fetch", point, work.path, ...services);
+  const reachCache = pythonCommand("restore_points.py", "reach", ...args.cache.servers);
   const load = bashCommand("restore-databases.sh", `--host=${database.host}`, work.path, name, ...services);
   const keysAndCache = pythonCommand("restore_points.py", "finish", work.path, ...args.cache.servers);
   return {
@@ -190,6 +191,8 @@ function restoreJob(args: BackupsArgs, database: DatabaseAccess, restore: Restor
     // In the order of their names.
     init: {
       "0-check": { image: mariadb, command: bashCommand(state, "check", database.host, name, finishedFile) },
+      // Otherwise the restore would fail after the swap.
+      "1-cache": { image: openstack, command: unlessFinished(reachCache) },
       "1-fetch": { image: openstack, command: unlessFinished(fetch) },
       "2-load": { image: mariadb, command: unlessFinished(load) },
       "3-keys": { image: openstack, command: unlessFinished(keysAndCache) },

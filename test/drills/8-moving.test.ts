@@ -1,4 +1,5 @@
 // @needs empty-cluster
+// @timeout 5400
 import assert from "node:assert/strict";
 import { chmodSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,6 +11,7 @@ import { onNode } from "../../local/node/namespaces";
 import { clusterNodes } from "../../local/node/node";
 import { stackSettings } from "../../local/stack";
 import { eventually, kubectl, labelComputeNodes, make, openstack } from "../support/cloud";
+import { genestack, takeBackup } from "../support/operator";
 import { project } from "../support/preview";
 
 /*
@@ -119,6 +121,9 @@ test("A server of a node that is lost is started on another one, and the node gi
 const running = async () =>
   (await run("ps", ["-eo", "comm="])).split("\n").filter((name) => name.startsWith("qemu-system")).length;
 
+/** Taken while the other node is no compute node. */
+let withOneNode: string;
+
 test("A compute node is removed, and leaves no rows behind", async () => {
   const node = await hostOf("moved");
   await run("genestack", ["node", "remove", node, "--yes"], { timeout: 900 });
@@ -130,6 +135,7 @@ test("A compute node is removed, and leaves no rows behind", async () => {
     client("network", "agent", "list", "-f", "value", "-c", "Host"),
   ]);
   for (const names of rows) assert.doesNotMatch(names, new RegExp(node));
+  withOneNode = await takeBackup();
 
   await kubectl("label", "node", node, "openstack-compute-node=enabled", "openstack-network-node=enabled");
   await eventually("its nova-compute is up", 180, async () =>
@@ -141,3 +147,50 @@ test("A compute node is removed, and leaves no rows behind", async () => {
 });
 
 const manual = () => readFileSync(join(project, "docs/node-maintenance.md"), "utf8");
+
+const restore = (backup: string) => genestack("restore", backup, "--stack", "aio", "--yes");
+const show = () => openstack("--os-compute-api-version=2.73", "server", "show", "moved");
+const qemuPids = async () => (await run("pgrep", ["^qemu-system"])).trim().split("\n");
+
+/** Taken while the node from which the instance was evacuated is down. */
+let duringOutage: string;
+
+test("After a restore, a lost node that returns does not start an instance that was evacuated since", async () => {
+  const from = await hostOf("moved");
+  await kubectl("label", "node", from, "openstack-compute-node-");
+  await eventually("Nova misses the node", 180, async () => !(await isUp(from)));
+  const [pid, ...others] = await qemuPids();
+  assert.deepEqual(others, []);
+  // As a power cut does. The domain stays defined.
+  process.kill(Number(pid), "SIGKILL");
+  await client("server", "evacuate", "--wait", "moved");
+  const [to, pids] = [await hostOf("moved"), await qemuPids()];
+  duringOutage = await takeBackup();
+
+  await restore(withOneNode);
+  await eventually("the node that was added since is up", 300, () => isUp(to));
+  await kubectl("label", "node", from, "openstack-compute-node=enabled");
+
+  await eventually("the node refuses to resume it", 300, async () => (await show()).status === "ERROR");
+  assert.deepEqual(await qemuPids(), pids);
+  assert.equal((await show()).locked_reason, `Moved since the restored backup to ${to}`);
+});
+
+test("After a restore, a node does not destroy an instance that has returned from its evacuation", async () => {
+  await restore(duringOutage);
+  assert.equal((await show()).locked, false);
+  for (const { name } of clusterNodes()) await eventually(`${name} is up`, 180, () => isUp(name));
+  const evacuatedTo = await hostOf("moved");
+  await client("server", "migrate", "--live-migration", "--wait", "moved");
+  const home = await hostOf("moved");
+  assert.notEqual(home, evacuatedTo);
+  await eventually("only the new copy runs", 60, async () => (await running()) === 1);
+  const pids = await qemuPids();
+
+  await restore(duringOutage);
+
+  await eventually("its old node refuses to resume it", 300, async () => (await show()).status === "ERROR");
+  await kubectl("rollout", "status", "daemonset/nova-compute", "-n", "openstack", "--timeout=5m");
+  assert.deepEqual(await qemuPids(), pids);
+  assert.equal((await show()).locked_reason, `Moved since the restored backup to ${home}`);
+});

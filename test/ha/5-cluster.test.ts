@@ -3,7 +3,6 @@ import { test } from "node:test";
 import { pidOf, sleep } from "../../local/node/process";
 import { eventually, kubectl, namespace, up } from "../support/cloud";
 import {
-  databasePods,
   node,
   nodeOf,
   nodes,
@@ -81,9 +80,6 @@ test("A node is down: `pulumi up` carries out a change all the same", async () =
   const { act, mend } = powerCut(at);
   const change = async () => {
     await act(); // to Kubernetes, the node is as good as others for a while
-    // As Kubernetes does after five minutes. The pod stays Terminating.
-    const lost = (await databasePods()).find(({ spec }) => spec.nodeName === at);
-    await kubectl("delete", "pod", lost.metadata.name, "-n", namespace, "--wait=false");
     const { unchanged, ...changed } = await up(settings, "base");
     assert.ok(unchanged! > 0 && Object.keys(changed).length > 0);
   };

@@ -19,24 +19,105 @@ async function safeguard(service, tables, { restored, live = "DO 0", query }) {
   return output.trim().split("\n");
 }
 
+const nova = (rows) =>
+  safeguard("nova", ["instances", "instance_system_metadata", "migrations", "services"], rows);
+const instances = "INSERT instances (uuid, host, deleted) VALUES";
+const reasons = "INSERT instance_system_metadata (instance_uuid, `key`, value, deleted) VALUES";
+const moved = "Moved since the restored backup to";
+const locks = `SELECT uuid, value FROM instances JOIN instance_system_metadata ON instance_uuid = uuid
+  WHERE locked AND locked_by = 'admin' ORDER BY 1`;
+
 test("Instances that are now on another node are locked", async () => {
-  const insert = "INSERT instances (uuid, host, deleted) VALUES";
-  const locked = await safeguard("nova", ["instances"], {
-    restored: `${insert} ('same', 'a', 0), ('moved', 'a', 0), ('unshelved', NULL, 0), ('shelved', 'a', 0), ('gone', 'a', 0)`,
-    live: `${insert} ('same', 'a', 0), ('moved', 'b', 0), ('unshelved', 'b', 0), ('shelved', NULL, 0), ('gone', 'b', 5)`,
-    query: "SELECT uuid FROM instances WHERE locked AND locked_by = 'admin' ORDER BY 1",
+  const locked = await nova({
+    restored: `${instances} ('same', 'a', 0), ('moved', 'a', 0), ('unshelved', NULL, 0), ('shelved', 'a', 0), ('gone', 'a', 0);
+      ${reasons} ('moved', 'locked_reason', 'by its owner', 0)`,
+    live: `${instances} ('same', 'a', 0), ('moved', 'b', 0), ('unshelved', 'b', 0), ('shelved', NULL, 0), ('gone', 'b', 5)`,
+    query: locks,
   });
-  assert.deepEqual(locked, ["moved", "unshelved"]);
+  assert.deepEqual(locked, [`moved\t${moved} b`, `unshelved\t${moved} b`]);
+});
+
+test("A second restore locks the instances that are still on another node", async () => {
+  const locked = await nova({
+    restored: `${instances} ('again', 'a', 0), ('undone', 'b', 0), ('forged', 'a', 0)`,
+    live: `${instances} ('again', 'a', 0), ('undone', 'a', 0), ('forged', 'a', 0);
+      UPDATE instances SET locked_by = IF(uuid = 'forged', 'owner', 'admin');
+      INSERT instance_system_metadata (instance_uuid, \`key\`, value, deleted) SELECT uuid, 'locked_reason', '${moved} b', 0 FROM instances`,
+    query: locks,
+  });
+  assert.deepEqual(locked, [`again\t${moved} b`]);
+});
+
+test("Evacuations that have ended since stay ended", async () => {
+  const insert = "INSERT migrations (uuid, migration_type, status) VALUES";
+  const statuses = await nova({
+    restored: `${insert} ('1', 'evacuation', 'done'), ('2', 'evacuation', 'accepted'), ('3', 'evacuation', 'done')`,
+    live: `${insert} ('1', 'evacuation', 'completed'), ('2', 'evacuation', 'failed'), ('3', 'evacuation', 'done')`,
+    query: "SELECT status FROM migrations ORDER BY uuid",
+  });
+  assert.deepEqual(statuses, ["completed", "failed", "done"]);
+});
+
+test("An instance that has been undeleted since is not reclaimed", async () => {
+  const insert = "INSERT instances (uuid, vm_state, deleted_at, deleted) VALUES";
+  const states = await nova({
+    restored: `${insert} ('1', 'soft-delete', NOW(), 0), ('2', 'soft-delete', NOW(), 0)`,
+    live: `${insert} ('1', 'active', NULL, 0), ('2', 'soft-delete', NOW(), 0)`,
+    query: "SELECT vm_state, deleted_at IS NULL FROM instances ORDER BY uuid",
+  });
+  assert.deepEqual(states, ["stopped\t1", "soft-delete\t0"]);
+});
+
+test("Instances keep their power state on the same node, and lose the tasks that have ended", async () => {
+  const insert = "INSERT instances (uuid, host, vm_state, power_state, task_state, deleted) VALUES";
+  const states = await nova({
+    restored: `${insert} ('1', 'a', 'stopped', 4, NULL, 0), ('2', 'a', 'active', 1, NULL, 0),
+      ('3', 'a', 'active', 1, 'resize_migrating', 0), ('4', 'a', 'active', 1, 'deleting', 0)`,
+    live: `${insert} ('1', 'a', 'active', 1, NULL, 0), ('2', 'a', 'suspended', 4, NULL, 0),
+      ('3', 'b', 'stopped', 4, NULL, 0), ('4', 'a', 'deleted', 0, NULL, 4)`,
+    query: "SELECT CONCAT_WS(' ', vm_state, power_state, task_state) FROM instances ORDER BY uuid",
+  });
+  assert.deepEqual(states, ["active 1", "suspended 4", "active 1", "active 1 deleting"]);
+});
+
+test("A compute node that was added since keeps its service, in the restored version", async () => {
+  const insert = "INSERT services (host, `binary`, version, deleted) VALUES";
+  const services = await nova({
+    restored: `${insert} ('old', 'nova-compute', 66, 0)`,
+    live: `${insert} ('old', 'nova-compute', 68, 0), ('added', 'nova-compute', 68, 0), ('removed', 'nova-compute', 68, 3),
+      ('pod', 'nova-conductor', 68, 0)`,
+    query: "SELECT host, version FROM services ORDER BY 1",
+  });
+  assert.deepEqual(services, ["added\t66", "old\t66"]);
 });
 
 test("Bare metal nodes with another instance or state are put into maintenance", async () => {
   const insert = "INSERT nodes (uuid, provision_state, instance_uuid, maintenance) VALUES";
   const held = await safeguard("ironic", ["nodes"], {
-    restored: `${insert} ('same', 'available', NULL, 0), ('deployed', 'available', NULL, 0), ('reused', 'active', 'a', 0)`,
+    restored: `${insert} ('same', 'available', NULL, 0), ('deployed', 'available', NULL, 0), ('reused', 'active', 'a', 0),
+      ('unenrolled', 'available', NULL, 0)`,
     live: `${insert} ('same', 'available', NULL, 0), ('deployed', 'active', NULL, 0), ('reused', 'active', 'b', 0)`,
     query: "SELECT uuid FROM nodes WHERE maintenance ORDER BY 1",
   });
-  assert.deepEqual(held, ["deployed", "reused"]);
+  assert.deepEqual(held, ["deployed", "reused", "unenrolled"]);
+});
+
+test("No bare metal node is put into maintenance for an empty database", async () => {
+  const held = await safeguard("ironic", ["nodes"], {
+    restored: "INSERT nodes (uuid, provision_state, maintenance) VALUES ('one', 'active', 0)",
+    query: "SELECT maintenance FROM nodes",
+  });
+  assert.deepEqual(held, ["0"]);
+});
+
+test("Ironic does not end that maintenance when a node's BMC answers again", async () => {
+  const insert = "INSERT nodes (uuid, provision_state, maintenance, fault) VALUES";
+  const faults = await safeguard("ironic", ["nodes"], {
+    restored: `${insert} ('deployed', 'available', 1, 'power failure'), ('same', 'available', 1, 'power failure')`,
+    live: `${insert} ('deployed', 'active', 0, NULL), ('same', 'available', 0, NULL)`,
+    query: "SELECT maintenance, fault FROM nodes ORDER BY uuid",
+  });
+  assert.deepEqual(faults, ["1\tNULL", "1\tpower failure"]);
 });
 
 test("Neutron's changed resources get revision numbers above those in OVN", async () => {
@@ -70,4 +151,27 @@ test("A lease keeps the later of its two ends", async () => {
     query: "SELECT id, YEAR(end_date), YEAR(time) FROM leases JOIN events USING (id) ORDER BY 1",
   });
   assert.deepEqual(ends, ["extended\t2031\t2031", "shortened\t2030\t2030"]);
+});
+
+test("A postponed lease keeps its new start", async () => {
+  const lease = (year) =>
+    `INSERT leases (id, start_date) VALUES ('one', '${year}-01-01');
+    INSERT events (id, lease_id, event_type, time) SELECT id, id, 'start_lease', start_date FROM leases`;
+  const starts = await safeguard("blazar", ["leases", "events"], {
+    restored: lease(2030),
+    live: lease(2031),
+    query: "SELECT YEAR(start_date), YEAR(time) FROM leases JOIN events USING (id)",
+  });
+  assert.deepEqual(starts, ["2031\t2031"]);
+});
+
+test("An archive policy keeps its current retention", async () => {
+  const policy = (points) =>
+    `INSERT archive_policy (name, definition) VALUES ('low', '[{"points": ${points}}]')`;
+  const definitions = await safeguard("gnocchi", ["archive_policy"], {
+    restored: policy(30),
+    live: policy(365),
+    query: "SELECT definition FROM archive_policy",
+  });
+  assert.deepEqual(definitions, ['[{"points": 365}]']);
 });

@@ -6,6 +6,7 @@ Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.
        restore_points.py list
        restore_points.py fetch POINT FOLDER [SERVICE...]    POINT: a name, a time within a log, or `latest`
                                                             SERVICE: whose databases to restore, by default all
+       restore_points.py reach SERVER...            fails unless memcached accepts a connection at each HOST:PORT
        restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
 """
 
@@ -66,6 +67,11 @@ def show() -> None:
         print(json.dumps({"name": point, **manifest, **({"until": backup_log.time_of(log[-1])} if log else {})}))
 
 
+def reach(*servers: str) -> None:
+    for server in servers:
+        backup_retry.memcached(server).close()
+
+
 def finish(folder: str, *servers: str) -> None:
     backup_keys.restore(json.loads(pathlib.Path(folder, "keys.json").read_text()))
     for server in servers:
@@ -85,6 +91,7 @@ def main(action: str, *arguments: str) -> None:
         "follow": backup_follow.follow,
         "list": show,
         "fetch": backup_fetch.fetch,
+        "reach": reach,
         "finish": finish,
     }
     try:

@@ -207,7 +207,7 @@ function libvirtCompute(files: string[], compute: LibvirtCompute): Workload {
       ...(moves ? { certificates: certificatesVolume } : {}),
       programs: {
         path: PROGRAMS,
-        files: ["nova_compute.py", ...(moves ? ["server_files.py", "node-address.sh"] : [])],
+        files: ["nova_compute.py", "moved_lock.py", ...(moves ? ["server_files.py", "node-address.sh"] : [])],
       },
       ...Object.fromEntries(
         fileBackends.map((name) => [

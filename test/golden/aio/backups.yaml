@@ -138,6 +138,55 @@ spec:
                 - sh
                 - /var/lib/openstack/bin/python
                 - /programs/restore_points.py
+                - reach
+                - cache-0.cache.openstack.svc:11211
+              env:
+                - name: BACKUP_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: key
+                      name: backup-key
+                - name: MYSQL_PWD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: database-root
+              image: genestack.local/openstack:2024.1
+              imagePullPolicy: IfNotPresent
+              name: 1-cache
+              resources:
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 10m
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              terminationMessagePolicy: FallbackToLogsOnError
+              volumeMounts:
+                - mountPath: /tmp
+                  name: tmp
+                - mountPath: /etc/backup
+                  name: configuration
+                  readOnly: true
+                - mountPath: /var/lib/restore-points
+                  name: points
+                - mountPath: /programs
+                  name: programs
+                  readOnly: true
+                - mountPath: /var/lib/backup
+                  name: work
+            - command:
+                - sh
+                - -c
+                - '[ -e /var/lib/backup/finished ] || exec "$@"'
+                - sh
+                - /var/lib/openstack/bin/python
+                - /programs/restore_points.py
                 - fetch
                 - POINT
                 - /var/lib/backup
@@ -317,7 +366,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-64b0dcb1109c
+                      name: backup-direct-restore-programs-9dc3fda13a01
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -478,7 +527,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-7ef8496d6094
+                      name: backup-drill-programs-e708165d980b
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -658,7 +707,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-ff7eefea80b1
+                      name: backup-before-programs-fc63557b22f5
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -666,7 +715,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-cf5c8d227526
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-c7a6c172af4b
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -678,7 +727,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-cf5c8d227526
+  name: backup-before-c7a6c172af4b
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -830,7 +879,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-ff7eefea80b1
+                  name: backup-before-programs-fc63557b22f5
         - emptyDir: {}
           name: work
 ---
@@ -926,7 +975,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-ff7eefea80b1
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-fc63557b22f5
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -2113,6 +2162,7 @@ data:
            restore_points.py list
            restore_points.py fetch POINT FOLDER [SERVICE...]    POINT: a name, a time within a log, or `latest`
                                                                 SERVICE: whose databases to restore, by default all
+           restore_points.py reach SERVER...            fails unless memcached accepts a connection at each HOST:PORT
            restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
     """
 
@@ -2173,6 +2223,11 @@ data:
             print(json.dumps({"name": point, **manifest, **({"until": backup_log.time_of(log[-1])} if log else {})}))
 
 
+    def reach(*servers: str) -> None:
+        for server in servers:
+            backup_retry.memcached(server).close()
+
+
     def finish(folder: str, *servers: str) -> None:
         backup_keys.restore(json.loads(pathlib.Path(folder, "keys.json").read_text()))
         for server in servers:
@@ -2192,6 +2247,7 @@ data:
             "follow": backup_follow.follow,
             "list": show,
             "fetch": backup_fetch.fetch,
+            "reach": reach,
             "finish": finish,
         }
         try:
@@ -2267,10 +2323,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-ff7eefea80b1
+  name: backup-before-programs-fc63557b22f5
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-64b0dcb1109c
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-9dc3fda13a01
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3455,10 +3511,58 @@ data:
     )
     WHERE restored.resource_type IN ('networks', 'subnets', 'ports', 'routers', 'floatingips', 'address_groups');
   nova-safeguard.sql: |
-    -- A reboot would start a second copy of an instance that has moved since the backup, on the same disks.
+    -- An instance that has moved since the backup must not start on its old node, with the same disks.
+    -- moved_lock.py recognizes the reason of its lock. After an earlier restore, only that has its real node.
+    SET @moved = 'Moved since the restored backup to ';
+    INSERT instance_system_metadata (instance_uuid, `key`, value, deleted)
+    SELECT uuid, 'locked_reason', CONCAT(@moved, location), 0
+    FROM (
+      SELECT uuid, restored.host, COALESCE(SUBSTRING_INDEX(reason.value, ' ', -1), live.host) AS location
+      FROM instances AS restored JOIN nova.instances AS live USING (uuid)
+      LEFT JOIN nova.instance_system_metadata AS reason
+        ON reason.instance_uuid = uuid AND reason.`key` = 'locked_reason' AND reason.deleted = 0
+        AND reason.value LIKE BINARY CONCAT(@moved, '%') AND live.locked_by = 'admin'
+      WHERE restored.deleted = 0 AND live.deleted = 0
+    ) AS located
+    WHERE location IS NOT NULL AND NOT host <=> location;
+
+    DELETE older FROM instance_system_metadata AS older JOIN instance_system_metadata AS newer USING (instance_uuid, `key`)
+    WHERE older.`key` = 'locked_reason' AND older.id < newer.id;
+
+    -- Only these reasons lack a time.
+    UPDATE instances JOIN instance_system_metadata AS reason ON reason.instance_uuid = uuid
+    SET locked = TRUE, locked_by = 'admin'
+    WHERE reason.`key` = 'locked_reason' AND reason.deleted = 0 AND reason.created_at IS NULL;
+
+    -- At startup, nova-compute destroys the instances of unfinished evacuations from its node, even if they have returned since.
+    UPDATE migrations AS restored JOIN nova.migrations AS live USING (uuid)
+    SET restored.status = live.status
+    WHERE restored.migration_type = 'evacuation' AND live.status IN ('completed', 'failed', 'error');
+
+    -- With reclaim_instance_interval, it would delete an instance that has been undeleted since.
     UPDATE instances AS restored JOIN nova.instances AS live USING (uuid)
-    SET restored.locked = TRUE, restored.locked_by = 'admin'
-    WHERE restored.deleted = 0 AND live.deleted = 0 AND live.host IS NOT NULL AND NOT restored.host <=> live.host;
+    SET restored.vm_state = 'stopped', restored.deleted_at = NULL
+    WHERE restored.deleted = 0 AND live.deleted = 0 AND restored.vm_state = 'soft-delete' AND live.vm_state <> 'soft-delete';
+
+    -- It would stop an instance that has been started since, and start a stopped one with volumes that another may now use.
+    UPDATE instances AS restored JOIN nova.instances AS live USING (uuid, host, deleted)
+    SET restored.power_state = live.power_state, restored.vm_state = live.vm_state
+    WHERE restored.deleted = 0
+      AND restored.vm_state IN ('active', 'stopped', 'paused', 'suspended') AND live.vm_state IN ('active', 'stopped', 'paused', 'suspended');
+
+    -- It would repeat or revert a task that has ended since, such as a resize.
+    UPDATE instances AS restored JOIN nova.instances AS live USING (uuid, deleted)
+    SET restored.task_state = NULL
+    WHERE restored.deleted = 0 AND NOT restored.task_state <=> live.task_state;
+
+    -- It refuses to start on a node that has instances but no service. After a rollback, the live version would be too new.
+    INSERT services (uuid, host, `binary`, topic, disabled, disabled_reason, forced_down, report_count, deleted, created_at, version)
+    SELECT uuid, host, `binary`, topic, disabled, disabled_reason, forced_down, 0, 0, created_at,
+      COALESCE((SELECT MAX(version) FROM services AS restored), version)
+    FROM nova.services AS live
+    WHERE deleted = 0 AND `binary` = 'nova-compute' AND NOT EXISTS (
+      SELECT * FROM services AS restored WHERE restored.host = live.host AND restored.`binary` = live.`binary` AND restored.deleted = 0
+    );
   replay-log.sh: |
     #!/bin/bash
     # Replaces the dump in a folder by one with its log applied. Runs under scratch-server.sh.
@@ -3647,6 +3751,7 @@ data:
            restore_points.py list
            restore_points.py fetch POINT FOLDER [SERVICE...]    POINT: a name, a time within a log, or `latest`
                                                                 SERVICE: whose databases to restore, by default all
+           restore_points.py reach SERVER...            fails unless memcached accepts a connection at each HOST:PORT
            restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
     """
 
@@ -3707,6 +3812,11 @@ data:
             print(json.dumps({"name": point, **manifest, **({"until": backup_log.time_of(log[-1])} if log else {})}))
 
 
+    def reach(*servers: str) -> None:
+        for server in servers:
+            backup_retry.memcached(server).close()
+
+
     def finish(folder: str, *servers: str) -> None:
         backup_keys.restore(json.loads(pathlib.Path(folder, "keys.json").read_text()))
         for server in servers:
@@ -3726,6 +3836,7 @@ data:
             "follow": backup_follow.follow,
             "list": show,
             "fetch": backup_fetch.fetch,
+            "reach": reach,
             "finish": finish,
         }
         try:
@@ -3824,10 +3935,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-64b0dcb1109c
+  name: backup-direct-restore-programs-9dc3fda13a01
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-7ef8496d6094
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-e708165d980b
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -5150,6 +5261,7 @@ data:
            restore_points.py list
            restore_points.py fetch POINT FOLDER [SERVICE...]    POINT: a name, a time within a log, or `latest`
                                                                 SERVICE: whose databases to restore, by default all
+           restore_points.py reach SERVER...            fails unless memcached accepts a connection at each HOST:PORT
            restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
     """
 
@@ -5210,6 +5322,11 @@ data:
             print(json.dumps({"name": point, **manifest, **({"until": backup_log.time_of(log[-1])} if log else {})}))
 
 
+    def reach(*servers: str) -> None:
+        for server in servers:
+            backup_retry.memcached(server).close()
+
+
     def finish(folder: str, *servers: str) -> None:
         backup_keys.restore(json.loads(pathlib.Path(folder, "keys.json").read_text()))
         for server in servers:
@@ -5229,6 +5346,7 @@ data:
             "follow": backup_follow.follow,
             "list": show,
             "fetch": backup_fetch.fetch,
+            "reach": reach,
             "finish": finish,
         }
         try:
@@ -5358,7 +5476,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-7ef8496d6094
+  name: backup-drill-programs-e708165d980b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4

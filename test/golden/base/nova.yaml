@@ -539,7 +539,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-815e2e6ef44d
+                  name: nova-compute-programs-8e516edbac28
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -5084,7 +5084,7 @@ metadata:
   name: nova-compute-conf-27c1cfe6afb2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-815e2e6ef44d
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-8e516edbac28
 apiVersion: v1
 data:
   connected.py: |
@@ -5162,6 +5162,14 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  moved_lock.py: |
+    """The lock that nova-safeguard.sql puts on an instance that Nova has on one node while it runs on another."""
+
+    SECTION = "docs/orphans.md#moved-instances"
+
+
+    def has_moved(locked_reason: str | None) -> bool:
+        return (locked_reason or "").startswith("Moved since the restored backup")
   node-address.sh: |
     #!/bin/sh
     # Prints the node's own address in a network. The pod must use the host network.
@@ -5200,10 +5208,10 @@ data:
     shift
     exec python "${0%/*}/nova_compute.py" "$program" --config-file=/tmp/node.conf "$@"
   nova_compute.py: |
-    """Runs nova-compute so that it resumes only the instances that libvirt has on this node.
+    """Runs nova-compute so that it does not resume an instance that may be running on another node.
 
-    At startup, Nova creates a missing domain from its database. After a restore, that instance may be running on another node, with the
-    same disks in Ceph or on a SAN. With this wrapper it goes to ERROR instead.
+    At startup, Nova starts what its database has on this node. After a restore, that instance may have moved, with the same disks in Ceph
+    or on a SAN. With this wrapper it goes to ERROR if libvirt does not have it, or if the restore has locked it.
 
     Usage: nova_compute.py NOVA_COMPUTE ARGUMENT...
     """
@@ -5215,6 +5223,7 @@ data:
     # First, because it applies eventlet's patches.
     import nova.cmd.compute
     import nova.virt.driver
+    from moved_lock import has_moved
 
     load_driver = nova.virt.driver.load_compute_driver
 
@@ -5223,13 +5232,14 @@ data:
         driver = load_driver(*arguments)
         resume = driver.resume_state_on_host_boot
 
-        def resume_if_defined(context: Any, instance: Any, *rest: Any) -> None:
-            if not driver.instance_exists(instance):
-                print(f"instance {instance.uuid} is not resumed, because libvirt does not have it", file=sys.stderr, flush=True)
+        def resume_if_here(context: Any, instance: Any, *rest: Any) -> None:
+            # A node that was lost before the evacuation still has the domain.
+            if has_moved(instance.system_metadata.get("locked_reason")) or not driver.instance_exists(instance):
+                print(f"instance {instance.uuid} is not resumed, because it may run on another node", file=sys.stderr, flush=True)
                 raise LookupError(instance.uuid)
             resume(context, instance, *rest)
 
-        driver.resume_state_on_host_boot = resume_if_defined
+        driver.resume_state_on_host_boot = resume_if_here
         return driver
 
 
@@ -5412,7 +5422,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-815e2e6ef44d
+  name: nova-compute-programs-8e516edbac28
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-e92c04587a48

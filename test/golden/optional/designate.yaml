@@ -1226,7 +1226,7 @@ spec:
     kind: Deployment
     name: designate-api
 ---
-# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-db-sync-165f44f45cc8
+# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-db-sync-c42917edae6c
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1238,7 +1238,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-db-sync-165f44f45cc8
+  name: designate-db-sync-c42917edae6c
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1435,7 +1435,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-database-py-f34288073fa1
+                  name: designate-database-py-326b2e904826
         - emptyDir: {}
           name: state
 ---
@@ -1977,7 +1977,7 @@ metadata:
   name: designate-connected-py-3b29902a4fbc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-database-py-f34288073fa1
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-database-py-326b2e904826
 apiVersion: v1
 data:
   designate_database.py: |
@@ -2051,8 +2051,9 @@ data:
     def renew_zones(connection: str) -> None:
         """Servers keep a zone whose serial number is higher than that of what they are offered."""
         with sqlalchemy.create_engine(connection).begin() as transaction:
-            # designate-producer looks for it, and gives them the time.
-            transaction.execute(sqlalchemy.text("UPDATE zones SET increment_serial = 1 WHERE deleted = '0'"))
+            # designate-producer looks for it, and gives them the time. A secondary zone's serial is its master's.
+            renew = "UPDATE zones SET increment_serial = 1 WHERE deleted = '0' AND type <> 'SECONDARY'"
+            transaction.execute(sqlalchemy.text(renew))
 
 
     def main(pool: str, *words: str) -> None:
@@ -2076,7 +2077,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-database-py-f34288073fa1
+  name: designate-database-py-326b2e904826
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-job-config

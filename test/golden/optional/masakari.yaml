@@ -644,7 +644,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-hostmonitor-programs-23f4479d132c
+                  name: masakari-hostmonitor-programs-1187c746fcf0
         - emptyDir: {}
           name: state
 ---
@@ -1812,7 +1812,7 @@ metadata:
   name: masakari-connected-py-3b29902a4fbc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-23f4479d132c
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-1187c746fcf0
 apiVersion: v1
 data:
   kubernetes_api.py: |
@@ -1889,6 +1889,7 @@ data:
     import keystoneauth1.adapter
     import keystoneauth1.exceptions
     import kubernetes_api
+    import moved_lock
     import own_user
 
     Api = keystoneauth1.adapter.Adapter
@@ -1953,6 +1954,14 @@ data:
         return service["status"] == "disabled" and not nova.get("/servers", params=query).json()["servers"]
 
 
+    def has_moved_instances(nova: Api, name: str) -> bool:
+        """Masakari evacuates locked instances too, which would start second copies of these."""
+        # An owner may give any reason, and must not keep the node from being evacuated.
+        query = {"all_tenants": 1, "host": name, "locked_by": "admin"}
+        servers = nova.get("/servers/detail", params=query, microversion="2.73").json()["servers"]
+        return any(moved_lock.has_moved(server.get("locked_reason")) for server in servers)
+
+
     def watch(masakari: Api, nova: Api, now: float) -> None:
         nodes = {node["metadata"]["name"]: node for node in kubernetes_api.call("/api/v1/nodes")["items"]}
         services = nova.get("/os-services", params={"binary": "nova-compute"}).json()["services"]
@@ -1962,7 +1971,11 @@ data:
         # First, so that nothing else keeps it from that.
         for name in compute_nodes & hosts.keys():
             is_lost = computes[name]["state"] == "down" and is_missed(nodes[name], now)
-            if is_lost and not hosts[name]["on_maintenance"] and not is_drained(nova, computes[name]):
+            if not is_lost or hosts[name]["on_maintenance"] or is_drained(nova, computes[name]):
+                continue
+            if has_moved_instances(nova, name):
+                print(f"{name} is lost, but is not evacuated; see {moved_lock.SECTION}", flush=True)
+            else:
                 notify(masakari, name, now)
         for name in compute_nodes - hosts.keys():
             register(masakari, name, segment_of(nodes[name]))
@@ -1988,6 +2001,14 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  moved_lock.py: |
+    """The lock that nova-safeguard.sql puts on an instance that Nova has on one node while it runs on another."""
+
+    SECTION = "docs/orphans.md#moved-instances"
+
+
+    def has_moved(locked_reason: str | None) -> bool:
+        return (locked_reason or "").startswith("Moved since the restored backup")
   own_user.py: |
     """The cloud as a service's own user sees it, for Jobs of the service."""
 
@@ -2032,7 +2053,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-hostmonitor-programs-23f4479d132c
+  name: masakari-hostmonitor-programs-1187c746fcf0
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-job-config

@@ -127,3 +127,16 @@ cloud.compute.list = lambda *_, **__: [
 result = [one["id"] for one in host.instances() if "blocker" in one]`);
   assert.deepEqual(result, ["encrypted", "vTPM by flavor", "vTPM by image", "vTPM by boot volume"]);
 });
+
+test(
+  "An instance that has moved since a restored backup is neither migrated nor rebooted",
+  { skip },
+  async () => {
+    const result = await resultOf(`
+moved = {"locked_reason": "Moved since the restored backup to compute-8"}
+cloud.compute.get = lambda *_, **__: {"migrations": []}
+cloud.compute.list = lambda *_, **__: [server("web") | moved, server("db") | moved | {"status": "ERROR"}]
+result = [one["blocker"] for one in host.instances()]`);
+    assert.equal(result.filter((blocker) => blocker.endsWith("docs/orphans.md#moved-instances")).length, 2);
+  },
+);

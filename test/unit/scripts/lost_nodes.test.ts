@@ -14,6 +14,8 @@ interface Cloud {
   services: Record<string, "up" | "down">;
   /** Compute node whose service is disabled -> its instances. */
   disabled?: Record<string, string[]>;
+  /** Compute node -> the reasons for which administrators have locked its instances. */
+  locks?: Record<string, (string | null)[]>;
   /** Those that Masakari knows, in the segment `nodes`. */
   hosts?: Record<string, Host>;
 }
@@ -60,7 +62,10 @@ import lost_nodes
 disabled = cloud.get("disabled", {})
 services = [{"host": host, "state": state, "status": "disabled" if host in disabled else "enabled"}
             for host, state in cloud["services"].items()]
-def nova_get(path, params):
+def nova_get(path, params, microversion=None):
+    if path == "/servers/detail":
+        assert (params["locked_by"], microversion) == ("admin", "2.73")
+        return answer({"servers": [{"locked_reason": one} for one in cloud.get("locks", {}).get(params["host"], [])]})
     return answer({"servers": disabled[params["host"]]} if path == "/servers" else {"services": services})
 lost_nodes.watch(Masakari(), Module(get=nova_get), now)
 print(json.dumps(Masakari.said))`;
@@ -122,6 +127,23 @@ test("A node whose kubelet reports that it is not ready is not lost", { skip }, 
   });
   assert.deepEqual(said, []);
 });
+
+test(
+  "A node whose instances have moved since a restored backup is not evacuated again",
+  { skip },
+  async () => {
+    const said = await told({
+      nodes: { restored: 600, other: 600 },
+      services: { restored: "down", other: "down" },
+      locks: { restored: [null, "Moved since the restored backup to third"], other: [null, "abuse"] },
+      hosts: { restored: {}, other: {} },
+    });
+    assert.deepEqual(
+      said.map(([, , { notification }]) => notification.hostname),
+      ["other"],
+    );
+  },
+);
 
 test("Masakari is told once", { skip }, async () => {
   const said = await told({

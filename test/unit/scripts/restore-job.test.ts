@@ -23,6 +23,7 @@ const at = "20261222T093000Z";
 let folder: string;
 let secrets: SecretServer;
 let cache: Server;
+let cachePort: number;
 let flushes: number;
 let point: string;
 
@@ -38,6 +39,7 @@ const execute = ([command, ...args]: string[], modules = programs): Promise<RunR
       KUBERNETES_SERVICE_HOST: "127.0.0.1",
       KUBERNETES_SERVICE_PORT: `${secrets.port}`,
       BACKUP_KEY: "encryption key",
+      CONNECT_DEADLINE_SECONDS: "1",
     },
   });
 
@@ -86,7 +88,7 @@ async function runPod(requestedAt = at) {
     target: { type: "volume", size: "1Gi" },
     schedule: "15 1 * * *",
     keep: { points: 1, days: 1 },
-    cache: { servers: [`127.0.0.1:${(cache.address() as AddressInfo).port}`] },
+    cache: { servers: [`127.0.0.1:${cachePort}`] },
     releases: {},
     restore: { point, at: requestedAt },
   } as BackupsArgs;
@@ -137,6 +139,7 @@ describe("The restore Job", { skip }, () => {
       }),
     );
     await new Promise<void>((listening) => cache.listen(0, "127.0.0.1", listening));
+    cachePort = (cache.address() as AddressInfo).port;
     installCommands();
     secrets.data = backedUp;
     point = await createBackup();
@@ -171,6 +174,13 @@ describe("The restore Job", { skip }, () => {
     assert.deepEqual(keys, rotated);
     rmSync(path("fail"));
     assert.deepEqual(await runPod(), restored);
+  });
+
+  test("fails without a change while a memcached is unreachable", async () => {
+    cache.close();
+    const { error, ...effects } = await runPod();
+    assert.match(error ?? "", /Cannot connect to memcached/);
+    assert.deepEqual({ ...effects, error: undefined }, untouched);
   });
 
   test("resumes with the keys after a failure to write them", async () => {

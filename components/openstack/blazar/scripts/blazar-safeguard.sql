@@ -1,8 +1,7 @@
--- Blazar would end a lease that has been extended since the backup, and delete its instances.
+-- Blazar would start or end a lease that has been postponed or extended since the backup. Both delete instances.
 UPDATE events AS restored JOIN blazar.events AS live USING (id)
 SET restored.time = live.time
-WHERE restored.event_type IN ('before_end_lease', 'end_lease') AND live.time > restored.time;
+WHERE live.time > restored.time;
 
 UPDATE leases AS restored JOIN blazar.leases AS live USING (id)
-SET restored.end_date = live.end_date
-WHERE live.end_date > restored.end_date;
+SET restored.start_date = GREATEST(restored.start_date, live.start_date), restored.end_date = GREATEST(restored.end_date, live.end_date);

@@ -68,8 +68,9 @@ def address_of(host: str) -> str:
 def renew_zones(connection: str) -> None:
     """Servers keep a zone whose serial number is higher than that of what they are offered."""
     with sqlalchemy.create_engine(connection).begin() as transaction:
-        # designate-producer looks for it, and gives them the time.
-        transaction.execute(sqlalchemy.text("UPDATE zones SET increment_serial = 1 WHERE deleted = '0'"))
+        # designate-producer looks for it, and gives them the time. A secondary zone's serial is its master's.
+        renew = "UPDATE zones SET increment_serial = 1 WHERE deleted = '0' AND type <> 'SECONDARY'"
+        transaction.execute(sqlalchemy.text(renew))
 
 
 def main(pool: str, *words: str) -> None:

@@ -16,6 +16,7 @@ import typing
 import keystoneauth1.adapter
 import keystoneauth1.exceptions
 import kubernetes_api
+import moved_lock
 import own_user
 
 Api = keystoneauth1.adapter.Adapter
@@ -80,6 +81,14 @@ def is_drained(nova: Api, service: dict[str, typing.Any]) -> bool:
     return service["status"] == "disabled" and not nova.get("/servers", params=query).json()["servers"]
 
 
+def has_moved_instances(nova: Api, name: str) -> bool:
+    """Masakari evacuates locked instances too, which would start second copies of these."""
+    # An owner may give any reason, and must not keep the node from being evacuated.
+    query = {"all_tenants": 1, "host": name, "locked_by": "admin"}
+    servers = nova.get("/servers/detail", params=query, microversion="2.73").json()["servers"]
+    return any(moved_lock.has_moved(server.get("locked_reason")) for server in servers)
+
+
 def watch(masakari: Api, nova: Api, now: float) -> None:
     nodes = {node["metadata"]["name"]: node for node in kubernetes_api.call("/api/v1/nodes")["items"]}
     services = nova.get("/os-services", params={"binary": "nova-compute"}).json()["services"]
@@ -89,7 +98,11 @@ def watch(masakari: Api, nova: Api, now: float) -> None:
     # First, so that nothing else keeps it from that.
     for name in compute_nodes & hosts.keys():
         is_lost = computes[name]["state"] == "down" and is_missed(nodes[name], now)
-        if is_lost and not hosts[name]["on_maintenance"] and not is_drained(nova, computes[name]):
+        if not is_lost or hosts[name]["on_maintenance"] or is_drained(nova, computes[name]):
+            continue
+        if has_moved_instances(nova, name):
+            print(f"{name} is lost, but is not evacuated; see {moved_lock.SECTION}", flush=True)
+        else:
             notify(masakari, name, now)
     for name in compute_nodes - hosts.keys():
         register(masakari, name, segment_of(nodes[name]))

@@ -1,7 +1,7 @@
-"""Runs nova-compute so that it resumes only the instances that libvirt has on this node.
+"""Runs nova-compute so that it does not resume an instance that may be running on another node.
 
-At startup, Nova creates a missing domain from its database. After a restore, that instance may be running on another node, with the
-same disks in Ceph or on a SAN. With this wrapper it goes to ERROR instead.
+At startup, Nova starts what its database has on this node. After a restore, that instance may have moved, with the same disks in Ceph
+or on a SAN. With this wrapper it goes to ERROR if libvirt does not have it, or if the restore has locked it.
 
 Usage: nova_compute.py NOVA_COMPUTE ARGUMENT...
 """
@@ -13,6 +13,7 @@ from typing import Any
 # First, because it applies eventlet's patches.
 import nova.cmd.compute
 import nova.virt.driver
+from moved_lock import has_moved
 
 load_driver = nova.virt.driver.load_compute_driver
 
@@ -21,13 +22,14 @@ def load_guarded_driver(*arguments: Any) -> nova.virt.driver.ComputeDriver:
     driver = load_driver(*arguments)
     resume = driver.resume_state_on_host_boot
 
-    def resume_if_defined(context: Any, instance: Any, *rest: Any) -> None:
-        if not driver.instance_exists(instance):
-            print(f"instance {instance.uuid} is not resumed, because libvirt does not have it", file=sys.stderr, flush=True)
+    def resume_if_here(context: Any, instance: Any, *rest: Any) -> None:
+        # A node that was lost before the evacuation still has the domain.
+        if has_moved(instance.system_metadata.get("locked_reason")) or not driver.instance_exists(instance):
+            print(f"instance {instance.uuid} is not resumed, because it may run on another node", file=sys.stderr, flush=True)
             raise LookupError(instance.uuid)
         resume(context, instance, *rest)
 
-    driver.resume_state_on_host_boot = resume_if_defined
+    driver.resume_state_on_host_boot = resume_if_here
     return driver
 
 

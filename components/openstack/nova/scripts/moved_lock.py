@@ -1,0 +1,7 @@
+"""The lock that nova-safeguard.sql puts on an instance that Nova has on one node while it runs on another."""
+
+SECTION = "docs/orphans.md#moved-instances"
+
+
+def has_moved(locked_reason: str | None) -> bool:
+    return (locked_reason or "").startswith("Moved since the restored backup")
