@@ -201,7 +201,8 @@ export function glance({
     }),
     texts,
     claims,
-    checksUpgrades: true,
+    // The check of 2026.2 reads an option that it has not registered.
+    checksUpgrades: release !== "2026.2",
     migrations: {
       "db-sync": ["sh", "/programs/glance_db.sh"],
       // Names of the properties that images may have.

@@ -94,7 +94,8 @@ export function neutron(args: NeutronSurroundings) {
     clients: ["nova", "placement", ...(args.named ? ["designate"] : [])],
     workloads: { ...neutronWorkloads(args), "metadata-agent": metadataAgent(args, metadata) },
     launchers: Object.values(launchers),
-    checksUpgrades: true,
+    // The check of 2024.2 crashes with that release's SQLAlchemy.
+    checksUpgrades: args.release !== "2024.2",
     // Whatever a release removes from the schema stayed in Newton's (2016): before the rollout is the time for all of it.
     migrations: {
       "db-sync": [

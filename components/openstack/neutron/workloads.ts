@@ -77,11 +77,27 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
   };
 }
 
-const syncCommand = [...launchers.sync, `${environment}/bin/neutron-ovn-db-sync-util`, ...withFiles];
+/** From 2026.2, the sync would also run the plugin of ovn-octavia-provider, which fails outside Octavia's pods. */
+const onlyOwnPlugins = [
+  "sh",
+  "-ec",
+  'for db in nb sb; do "$@" "--sync_plugin=neutron_${db}_sync"; done',
+  "sh",
+];
+
+const syncCommand = (release: string): string[] => [
+  ...launchers.sync,
+  ...(release < "2026.2" ? [] : onlyOwnPlugins),
+  `${environment}/bin/neutron-ovn-db-sync-util`,
+  ...withFiles,
+];
 
 /** A pod whose script decides whether to run the sync in repair mode. */
 const syncPod = (args: NeutronSurroundings, script: string, ...words: string[]): Pod => ({
-  command: withOvnAddresses(...pythonCommand(script, ovnIdentity.file, ...words), ...syncCommand),
+  command: withOvnAddresses(
+    ...pythonCommand(script, ovnIdentity.file, ...words),
+    ...syncCommand(args.release),
+  ),
   files,
   ...ovnClient(args.ovn),
   env: [...ovnClient(args.ovn).env, { name: environmentName("ovn", "neutron_sync_mode"), value: "repair" }],

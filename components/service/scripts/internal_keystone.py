@@ -6,18 +6,32 @@ Usage: internal_keystone.py MODULE OPTION...    runs the main program of that mo
        internal_keystone:application            is, for uwsgi, what MODULE:FUNCTION in the variable APPLICATION makes
 """
 
+import contextlib
 import functools
 import importlib
 import os
 import sys
+import types
 from typing import Any
 
 
 def use() -> None:
     # Not at the top: the program's own module may have to make threads green before anything else is imported.
-    from keystoneclient.v3 import client
+    # From 2026.2, Ceilometer does without it.
+    with contextlib.suppress(ModuleNotFoundError):
+        from keystoneclient.v3 import client
 
-    client.Client.__init__ = functools.partialmethod(client.Client.__init__, interface="internal")
+        client.Client.__init__ = functools.partialmethod(client.Client.__init__, interface="internal")
+    import wrapt
+
+    wrapt.register_post_import_hook(use_in_sdk, "magnum.common.keystone")
+
+
+def use_in_sdk(module: Any) -> None:
+    """From 2026.2, Magnum uses openstacksdk, with the same default."""
+    if sdk := getattr(module, "sdk_connection", None):
+        connect = functools.partial(sdk.Connection, identity_interface="internal")
+        module.sdk_connection = types.SimpleNamespace(Connection=connect)
 
 
 def application() -> Any:

@@ -5,7 +5,7 @@ Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the bod
 
 Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
        APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
-       --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
+       --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
 """
 
 import importlib
@@ -73,13 +73,12 @@ def serve_chunked(api: Application, environ: Environ, start_response: Callable[.
 
 def with_content_length(api: Application) -> Application:
     def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
-        if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+        is_streamed = "reads-chunks" in uwsgi.opt and environ.get("CONTENT_TYPE", "").startswith("application/octet-stream")
+        if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked" and not is_streamed:
             return serve_chunked(api, environ, start_response)
         return api(environ, start_response)
 
     return serve
 
 
-application = load(uwsgi.opt["application"].decode())
-if "reads-chunks" not in uwsgi.opt:
-    application = with_content_length(application)
+application = with_content_length(load(uwsgi.opt["application"].decode()))

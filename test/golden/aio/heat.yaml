@@ -241,7 +241,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-api-programs-2902ed5a808b
+                  name: heat-api-programs-0ad1174fd44d
         - emptyDir: {}
           name: state
 ---
@@ -489,7 +489,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-cfn-programs-e6694ae1e096
+                  name: heat-cfn-programs-83cb1c830735
         - emptyDir: {}
           name: state
 ---
@@ -1777,7 +1777,7 @@ spec:
               - configMap:
                   name: heat-register-programs-bef2fc989029
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-2902ed5a808b
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-0ad1174fd44d
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1886,7 +1886,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
-           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
+           --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
     import importlib
@@ -1954,16 +1954,15 @@ data:
 
     def with_content_length(api: Application) -> Application:
         def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
-            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+            is_streamed = "reads-chunks" in uwsgi.opt and environ.get("CONTENT_TYPE", "").startswith("application/octet-stream")
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked" and not is_streamed:
                 return serve_chunked(api, environ, start_response)
             return api(environ, start_response)
 
         return serve
 
 
-    application = load(uwsgi.opt["application"].decode())
-    if "reads-chunks" not in uwsgi.opt:
-        application = with_content_length(application)
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1973,10 +1972,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-api-programs-2902ed5a808b
+  name: heat-api-programs-0ad1174fd44d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-e6694ae1e096
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-83cb1c830735
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -2122,7 +2121,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
-           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
+           --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
     import importlib
@@ -2190,16 +2189,15 @@ data:
 
     def with_content_length(api: Application) -> Application:
         def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
-            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+            is_streamed = "reads-chunks" in uwsgi.opt and environ.get("CONTENT_TYPE", "").startswith("application/octet-stream")
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked" and not is_streamed:
                 return serve_chunked(api, environ, start_response)
             return api(environ, start_response)
 
         return serve
 
 
-    application = load(uwsgi.opt["application"].decode())
-    if "reads-chunks" not in uwsgi.opt:
-        application = with_content_length(application)
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -2209,7 +2207,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-cfn-programs-e6694ae1e096
+  name: heat-cfn-programs-83cb1c830735
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-70155b2353f2

@@ -232,7 +232,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: placement-api-programs-2902ed5a808b
+                  name: placement-api-programs-0ad1174fd44d
         - emptyDir: {}
           name: state
 ---
@@ -621,7 +621,7 @@ spec:
               - configMap:
                   name: placement-register-programs-c66059cc9f23
 ---
-# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-2902ed5a808b
+# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-0ad1174fd44d
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -730,7 +730,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
-           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
+           --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
     import importlib
@@ -798,16 +798,15 @@ data:
 
     def with_content_length(api: Application) -> Application:
         def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
-            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+            is_streamed = "reads-chunks" in uwsgi.opt and environ.get("CONTENT_TYPE", "").startswith("application/octet-stream")
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked" and not is_streamed:
                 return serve_chunked(api, environ, start_response)
             return api(environ, start_response)
 
         return serve
 
 
-    application = load(uwsgi.opt["application"].decode())
-    if "reads-chunks" not in uwsgi.opt:
-        application = with_content_length(application)
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -817,7 +816,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-api-programs-2902ed5a808b
+  name: placement-api-programs-0ad1174fd44d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-conf-52abd7734db4

@@ -156,7 +156,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-central-programs-b834547bd778
+                  name: ceilometer-central-programs-da644b2b5f5f
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -346,7 +346,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-central-programs-b834547bd778
+                  name: ceilometer-central-programs-da644b2b5f5f
         - emptyDir: {}
           name: state
 ---
@@ -536,7 +536,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-notification-programs-003376c01c27
+                  name: ceilometer-notification-programs-4ec7b62ac147
         - emptyDir: {}
           name: state
 ---
@@ -1012,7 +1012,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-central-programs-b834547bd778
+# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-central-programs-da644b2b5f5f
 apiVersion: v1
 data:
   ceilometer_polling.py: |
@@ -1021,10 +1021,10 @@ data:
     Usage: ceilometer_polling.py FILE OPTION...    OPTION: of ceilometer-polling
     """
 
-    import functools
     import os
     import pathlib
     import sys
+    from typing import Any
 
     import internal_keystone
     from ceilometer import neutron_client
@@ -1057,16 +1057,28 @@ data:
         AgentManager.interval_task = interval_task
 
 
-    def use_internal_neutron() -> None:
-        """2026.1 passes the interface to openstacksdk under a name that it ignores."""
-        if sdk := getattr(neutron_client, "connection", None):
-            sdk.Connection.__init__ = functools.partialmethod(sdk.Connection.__init__, network_interface="internal")
+    def correct_sdk_options() -> None:
+        """From 2026.1, the pollsters use openstacksdk."""
+        if not (sdk := getattr(neutron_client, "connection", None)):
+            return
+        connect = sdk.Connection.__init__
+
+        def with_corrections(self: Any, *arguments: Any, **options: Any) -> None:
+            # Neutron's is passed under a name that the SDK ignores.
+            options.setdefault("network_interface", "internal")
+            # With these two, which 2026.2 passes, the SDK disables Cinder.
+            if "block_storage_interface" in options:
+                options.pop("oslo_conf", None)
+                options.pop("service_types", None)
+            connect(self, *arguments, **options)
+
+        sdk.Connection.__init__ = with_corrections
 
 
     if __name__ == "__main__":
         tell(pathlib.Path(sys.argv.pop(1)))
         internal_keystone.use()
-        use_internal_neutron()
+        correct_sdk_options()
         polling.main()
   internal_keystone.py: |
     """Has a program speak to Keystone inside the cluster, whose keystoneclient would take the public URL, whatever its options say.
@@ -1077,18 +1089,32 @@ data:
            internal_keystone:application            is, for uwsgi, what MODULE:FUNCTION in the variable APPLICATION makes
     """
 
+    import contextlib
     import functools
     import importlib
     import os
     import sys
+    import types
     from typing import Any
 
 
     def use() -> None:
         # Not at the top: the program's own module may have to make threads green before anything else is imported.
-        from keystoneclient.v3 import client
+        # From 2026.2, Ceilometer does without it.
+        with contextlib.suppress(ModuleNotFoundError):
+            from keystoneclient.v3 import client
 
-        client.Client.__init__ = functools.partialmethod(client.Client.__init__, interface="internal")
+            client.Client.__init__ = functools.partialmethod(client.Client.__init__, interface="internal")
+        import wrapt
+
+        wrapt.register_post_import_hook(use_in_sdk, "magnum.common.keystone")
+
+
+    def use_in_sdk(module: Any) -> None:
+        """From 2026.2, Magnum uses openstacksdk, with the same default."""
+        if sdk := getattr(module, "sdk_connection", None):
+            connect = functools.partial(sdk.Connection, identity_interface="internal")
+            module.sdk_connection = types.SimpleNamespace(Connection=connect)
 
 
     def application() -> Any:
@@ -1111,7 +1137,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-central-programs-b834547bd778
+  name: ceilometer-central-programs-da644b2b5f5f
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-conf-227c4d1ff17f
@@ -1237,7 +1263,7 @@ metadata:
   name: ceilometer-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-notification-programs-003376c01c27
+# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-notification-programs-4ec7b62ac147
 apiVersion: v1
 data:
   ceilometer_notification.py: |
@@ -1397,18 +1423,32 @@ data:
            internal_keystone:application            is, for uwsgi, what MODULE:FUNCTION in the variable APPLICATION makes
     """
 
+    import contextlib
     import functools
     import importlib
     import os
     import sys
+    import types
     from typing import Any
 
 
     def use() -> None:
         # Not at the top: the program's own module may have to make threads green before anything else is imported.
-        from keystoneclient.v3 import client
+        # From 2026.2, Ceilometer does without it.
+        with contextlib.suppress(ModuleNotFoundError):
+            from keystoneclient.v3 import client
 
-        client.Client.__init__ = functools.partialmethod(client.Client.__init__, interface="internal")
+            client.Client.__init__ = functools.partialmethod(client.Client.__init__, interface="internal")
+        import wrapt
+
+        wrapt.register_post_import_hook(use_in_sdk, "magnum.common.keystone")
+
+
+    def use_in_sdk(module: Any) -> None:
+        """From 2026.2, Magnum uses openstacksdk, with the same default."""
+        if sdk := getattr(module, "sdk_connection", None):
+            connect = functools.partial(sdk.Connection, identity_interface="internal")
+            module.sdk_connection = types.SimpleNamespace(Connection=connect)
 
 
     def application() -> Any:
@@ -1431,7 +1471,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-notification-programs-003376c01c27
+  name: ceilometer-notification-programs-4ec7b62ac147
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-pipeline-yaml-fddd27963942

@@ -232,7 +232,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-api-programs-74f1b941b280
+                  name: freezer-api-programs-cc3d7455bb97
         - emptyDir: {}
           name: state
 ---
@@ -885,7 +885,7 @@ metadata:
   name: freezer-api-conf-82c5332872f3
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-74f1b941b280
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-cc3d7455bb97
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1011,7 +1011,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
-           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
+           --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
     import importlib
@@ -1079,16 +1079,15 @@ data:
 
     def with_content_length(api: Application) -> Application:
         def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
-            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+            is_streamed = "reads-chunks" in uwsgi.opt and environ.get("CONTENT_TYPE", "").startswith("application/octet-stream")
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked" and not is_streamed:
                 return serve_chunked(api, environ, start_response)
             return api(environ, start_response)
 
         return serve
 
 
-    application = load(uwsgi.opt["application"].decode())
-    if "reads-chunks" not in uwsgi.opt:
-        application = with_content_length(application)
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1098,7 +1097,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-api-programs-74f1b941b280
+  name: freezer-api-programs-cc3d7455bb97
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-database-py-24e283c27e46

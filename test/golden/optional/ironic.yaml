@@ -269,7 +269,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-api-programs-f2bec7aee995
+                  name: ironic-api-programs-c047dc3d0551
         - emptyDir: {}
           name: state
 ---
@@ -1321,7 +1321,7 @@ spec:
               - configMap:
                   name: ironic-register-programs-1dccf904d567
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-f2bec7aee995
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-c047dc3d0551
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1454,7 +1454,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
-           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
+           --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
     import importlib
@@ -1522,16 +1522,15 @@ data:
 
     def with_content_length(api: Application) -> Application:
         def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
-            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+            is_streamed = "reads-chunks" in uwsgi.opt and environ.get("CONTENT_TYPE", "").startswith("application/octet-stream")
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked" and not is_streamed:
                 return serve_chunked(api, environ, start_response)
             return api(environ, start_response)
 
         return serve
 
 
-    application = load(uwsgi.opt["application"].decode())
-    if "reads-chunks" not in uwsgi.opt:
-        application = with_content_length(application)
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1541,7 +1540,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-api-programs-f2bec7aee995
+  name: ironic-api-programs-c047dc3d0551
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-conductor-programs-f96e7a0c4f69

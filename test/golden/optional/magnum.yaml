@@ -255,7 +255,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-api-programs-c4c0f39b1397
+                  name: magnum-api-programs-43dd5912529e
         - emptyDir: {}
           name: state
 ---
@@ -447,7 +447,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-conductor-programs-1bffeedb1e7f
+                  name: magnum-conductor-programs-e3d3a5023ce4
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -877,7 +877,7 @@ spec:
               - configMap:
                   name: magnum-register-programs-e7ef9cc62d79
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-c4c0f39b1397
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-43dd5912529e
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -927,18 +927,32 @@ data:
            internal_keystone:application            is, for uwsgi, what MODULE:FUNCTION in the variable APPLICATION makes
     """
 
+    import contextlib
     import functools
     import importlib
     import os
     import sys
+    import types
     from typing import Any
 
 
     def use() -> None:
         # Not at the top: the program's own module may have to make threads green before anything else is imported.
-        from keystoneclient.v3 import client
+        # From 2026.2, Ceilometer does without it.
+        with contextlib.suppress(ModuleNotFoundError):
+            from keystoneclient.v3 import client
 
-        client.Client.__init__ = functools.partialmethod(client.Client.__init__, interface="internal")
+            client.Client.__init__ = functools.partialmethod(client.Client.__init__, interface="internal")
+        import wrapt
+
+        wrapt.register_post_import_hook(use_in_sdk, "magnum.common.keystone")
+
+
+    def use_in_sdk(module: Any) -> None:
+        """From 2026.2, Magnum uses openstacksdk, with the same default."""
+        if sdk := getattr(module, "sdk_connection", None):
+            connect = functools.partial(sdk.Connection, identity_interface="internal")
+            module.sdk_connection = types.SimpleNamespace(Connection=connect)
 
 
     def application() -> Any:
@@ -1020,7 +1034,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
-           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
+           --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
     import importlib
@@ -1088,16 +1102,15 @@ data:
 
     def with_content_length(api: Application) -> Application:
         def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
-            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+            is_streamed = "reads-chunks" in uwsgi.opt and environ.get("CONTENT_TYPE", "").startswith("application/octet-stream")
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked" and not is_streamed:
                 return serve_chunked(api, environ, start_response)
             return api(environ, start_response)
 
         return serve
 
 
-    application = load(uwsgi.opt["application"].decode())
-    if "reads-chunks" not in uwsgi.opt:
-        application = with_content_length(application)
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1107,10 +1120,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-api-programs-c4c0f39b1397
+  name: magnum-api-programs-43dd5912529e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conductor-programs-1bffeedb1e7f
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conductor-programs-e3d3a5023ce4
 apiVersion: v1
 data:
   connected.py: |
@@ -1197,18 +1210,32 @@ data:
            internal_keystone:application            is, for uwsgi, what MODULE:FUNCTION in the variable APPLICATION makes
     """
 
+    import contextlib
     import functools
     import importlib
     import os
     import sys
+    import types
     from typing import Any
 
 
     def use() -> None:
         # Not at the top: the program's own module may have to make threads green before anything else is imported.
-        from keystoneclient.v3 import client
+        # From 2026.2, Ceilometer does without it.
+        with contextlib.suppress(ModuleNotFoundError):
+            from keystoneclient.v3 import client
 
-        client.Client.__init__ = functools.partialmethod(client.Client.__init__, interface="internal")
+            client.Client.__init__ = functools.partialmethod(client.Client.__init__, interface="internal")
+        import wrapt
+
+        wrapt.register_post_import_hook(use_in_sdk, "magnum.common.keystone")
+
+
+    def use_in_sdk(module: Any) -> None:
+        """From 2026.2, Magnum uses openstacksdk, with the same default."""
+        if sdk := getattr(module, "sdk_connection", None):
+            connect = functools.partial(sdk.Connection, identity_interface="internal")
+            module.sdk_connection = types.SimpleNamespace(Connection=connect)
 
 
     def application() -> Any:
@@ -1304,7 +1331,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-conductor-programs-1bffeedb1e7f
+  name: magnum-conductor-programs-e3d3a5023ce4
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conf-f0dea0a0a81d

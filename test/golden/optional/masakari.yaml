@@ -463,7 +463,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-api-programs-2902ed5a808b
+                  name: masakari-api-programs-0ad1174fd44d
         - emptyDir: {}
           name: state
 ---
@@ -1452,7 +1452,7 @@ spec:
               - configMap:
                   name: masakari-register-programs-96a66c454068
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-2902ed5a808b
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-0ad1174fd44d
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1561,7 +1561,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
-           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
+           --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
     import importlib
@@ -1629,16 +1629,15 @@ data:
 
     def with_content_length(api: Application) -> Application:
         def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
-            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+            is_streamed = "reads-chunks" in uwsgi.opt and environ.get("CONTENT_TYPE", "").startswith("application/octet-stream")
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked" and not is_streamed:
                 return serve_chunked(api, environ, start_response)
             return api(environ, start_response)
 
         return serve
 
 
-    application = load(uwsgi.opt["application"].decode())
-    if "reads-chunks" not in uwsgi.opt:
-        application = with_content_length(application)
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1648,7 +1647,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-api-programs-2902ed5a808b
+  name: masakari-api-programs-0ad1174fd44d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-6ad11b2bba73

@@ -333,7 +333,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-api-programs-1ed64245e689
+                  name: octavia-api-programs-b367ad746e42
         - emptyDir: {}
           name: sockets
         - emptyDir: {}
@@ -937,7 +937,7 @@ spec:
               - configMap:
                   name: octavia-register-programs-918799ee5a2f
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-1ed64245e689
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-b367ad746e42
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1081,7 +1081,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
-           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
+           --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
     import importlib
@@ -1149,16 +1149,15 @@ data:
 
     def with_content_length(api: Application) -> Application:
         def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
-            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+            is_streamed = "reads-chunks" in uwsgi.opt and environ.get("CONTENT_TYPE", "").startswith("application/octet-stream")
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked" and not is_streamed:
                 return serve_chunked(api, environ, start_response)
             return api(environ, start_response)
 
         return serve
 
 
-    application = load(uwsgi.opt["application"].decode())
-    if "reads-chunks" not in uwsgi.opt:
-        application = with_content_length(application)
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1168,7 +1167,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-api-programs-1ed64245e689
+  name: octavia-api-programs-b367ad746e42
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-conf-3937d00fafa2

@@ -255,7 +255,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: zaqar-api-programs-ac6defcc3f0c
+                  name: zaqar-api-programs-9d944f6ec6f2
         - emptyDir: {}
           name: state
 ---
@@ -1184,7 +1184,7 @@ spec:
               - configMap:
                   name: zaqar-register-programs-d1dbfb310c4b
 ---
-# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-ac6defcc3f0c
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-9d944f6ec6f2
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -1293,7 +1293,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
-           --set=reads-chunks=true is for an application that streams chunked bodies from uWSGI itself
+           --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
     import importlib
@@ -1361,16 +1361,15 @@ data:
 
     def with_content_length(api: Application) -> Application:
         def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
-            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked":
+            is_streamed = "reads-chunks" in uwsgi.opt and environ.get("CONTENT_TYPE", "").startswith("application/octet-stream")
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked" and not is_streamed:
                 return serve_chunked(api, environ, start_response)
             return api(environ, start_response)
 
         return serve
 
 
-    application = load(uwsgi.opt["application"].decode())
-    if "reads-chunks" not in uwsgi.opt:
-        application = with_content_length(application)
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
   zaqar.sh: |
     #!/bin/sh
     # Runs a program of Zaqar, which reads in a file where its stores are: these groups of options have colons in their names, which
@@ -1419,7 +1418,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-api-programs-ac6defcc3f0c
+  name: zaqar-api-programs-9d944f6ec6f2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-conf-ca041c0b7818

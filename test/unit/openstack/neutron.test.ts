@@ -4,6 +4,7 @@ import { neutron, type NeutronSurroundings } from "../../../components/openstack
 import { processesOf } from "../../../components/service/rules/processes";
 import { serviceValues } from "../../../components/service/service-values";
 import type { PodValues } from "../../../components/service/values";
+import { run } from "../../../lib/run";
 import { checkConfiguration, errorsOf } from "../../../releases/catalogue/check";
 import { around } from "./around";
 
@@ -140,6 +141,20 @@ test("networks that OVN has lost are looked for every few minutes, and brought b
   assert.equal(text({ command, ...job }, "OS_OVN__NEUTRON_SYNC_MODE"), "repair");
   assert.equal(text({ command, ...job }, "OS_OVN__OVN_NB_CONNECTION"), given.ovn.northbound);
   assert.deepEqual(volumes!.ovn, { path: "/etc/ovn-tls", secret: "ovn-tls" });
+});
+
+test("from 2026.2, the sync runs only Neutron's own plugins", async () => {
+  const { command } = valuesOf({ release: "2026.2" }).cronJobs!["ovn-repair"]!;
+  const [shell, ...words] = command.slice(command.lastIndexOf("-ec") - 1, -3);
+  assert.equal(
+    await run(shell, [...words, "echo"]),
+    "--sync_plugin=neutron_nb_sync\n--sync_plugin=neutron_sb_sync\n",
+  );
+});
+
+test("the upgrade check is skipped only for 2024.2, where it crashes", () => {
+  const isChecked = (release) => "upgrade-check" in valuesOf({ release }).jobs!;
+  assert.deepEqual(["2024.2", "2025.1"].map(isChecked), [false, true]);
 });
 
 test("until 2025.1 neutron-server runs through the launcher that reads chunked bodies", () => {

@@ -3,7 +3,11 @@ import { test } from "node:test";
 import { programs, python, skip } from "./python";
 
 /** Serves one request with a stub of uWSGI, whose chunks are Python expressions; prints status and response. */
-async function serve(chunks: string, headers = '{"HTTP_TRANSFER_ENCODING": "chunked"}'): Promise<string> {
+async function serve(
+  chunks: string,
+  headers = '{"HTTP_TRANSFER_ENCODING": "chunked"}',
+  options = "",
+): Promise<string> {
   const script = `
 import io, sys, types
 def echo(environ, start_response):
@@ -15,7 +19,7 @@ def chunked_read():
     if (chunk := next(chunks, None)) is None:
         raise OSError("unable to receive chunked part")
     return chunk
-sys.modules["uwsgi"] = types.SimpleNamespace(opt={"application": b"__main__:echo="}, chunked_read=chunked_read)
+sys.modules["uwsgi"] = types.SimpleNamespace(opt={"application": b"__main__:echo=", ${options}}, chunked_read=chunked_read)
 sys.modules["auth_middleware"] = types.SimpleNamespace()
 sys.path.append("${programs}")
 import wsgi_loader
@@ -43,4 +47,15 @@ test("a body with Content-Length is left alone", { skip }, async () => {
 test("a truncated or endless body does not reach the API", { skip }, async () => {
   assert.match(await serve('[b"ab"]'), /^400 /);
   assert.match(await serve('lambda: b"x" * 65536, None'), /^413 /);
+});
+
+test("an API that streams uploads itself still gets chunked JSON with its length", { skip }, async () => {
+  const served = (type) =>
+    serve(
+      '[b"{}", b""]',
+      `{"HTTP_TRANSFER_ENCODING": "chunked", "CONTENT_TYPE": "${type}"}`,
+      '"reads-chunks": b"true"',
+    );
+  assert.equal(await served("application/json"), "200 OK: 2 {}");
+  assert.equal(await served("application/octet-stream"), "200 OK: 0");
 });

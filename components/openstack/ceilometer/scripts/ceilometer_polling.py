@@ -3,10 +3,10 @@
 Usage: ceilometer_polling.py FILE OPTION...    OPTION: of ceilometer-polling
 """
 
-import functools
 import os
 import pathlib
 import sys
+from typing import Any
 
 import internal_keystone
 from ceilometer import neutron_client
@@ -39,14 +39,26 @@ def tell(file: pathlib.Path) -> None:
     AgentManager.interval_task = interval_task
 
 
-def use_internal_neutron() -> None:
-    """2026.1 passes the interface to openstacksdk under a name that it ignores."""
-    if sdk := getattr(neutron_client, "connection", None):
-        sdk.Connection.__init__ = functools.partialmethod(sdk.Connection.__init__, network_interface="internal")
+def correct_sdk_options() -> None:
+    """From 2026.1, the pollsters use openstacksdk."""
+    if not (sdk := getattr(neutron_client, "connection", None)):
+        return
+    connect = sdk.Connection.__init__
+
+    def with_corrections(self: Any, *arguments: Any, **options: Any) -> None:
+        # Neutron's is passed under a name that the SDK ignores.
+        options.setdefault("network_interface", "internal")
+        # With these two, which 2026.2 passes, the SDK disables Cinder.
+        if "block_storage_interface" in options:
+            options.pop("oslo_conf", None)
+            options.pop("service_types", None)
+        connect(self, *arguments, **options)
+
+    sdk.Connection.__init__ = with_corrections
 
 
 if __name__ == "__main__":
     tell(pathlib.Path(sys.argv.pop(1)))
     internal_keystone.use()
-    use_internal_neutron()
+    correct_sdk_options()
     polling.main()

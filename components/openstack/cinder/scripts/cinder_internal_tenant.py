@@ -10,7 +10,8 @@ import sys
 
 import cinder_database
 import keys
-from cinder import context, db, exception
+from cinder import context, exception
+from cinder.db import api as db
 from keystoneauth1.identity import v3
 from keystoneauth1.session import Session
 

@@ -1,0 +1,79 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { run } from "../../lib/run";
+import { pythonOf } from "../../local/catalogue/environments";
+import { catalogue } from "../../releases/catalogue/catalogue";
+import { programs } from "../unit/scripts/python";
+
+/* The scripts that change how released packages reach other services and their databases. Nothing is sent. */
+
+/** `session` has a catalog, in which each host is named after its interface. */
+const prelude = `
+import json
+from unittest.mock import MagicMock
+from keystoneauth1 import access, exceptions, fixture, session as sessions
+from keystoneauth1.identity.access import AccessInfoPlugin
+
+token = fixture.V3Token()
+token.set_project_scope()
+for kind, path in {"identity": "v3", "network": "v2.0", "block-storage": "v3"}.items():
+    token.add_service(kind).add_standard_endpoints(**{one: f"http://{one}.invalid/{path}" for one in ("public", "internal")})
+session = sessions.Session(auth=AccessInfoPlugin(access.create(body=token, auth_token="token")))
+hosts = set()
+def refuse(url, *_, **__):
+    hosts.add(url.split("/")[2])
+    raise exceptions.ConnectFailure()
+session._send_request = refuse
+
+def hosts_of(request):
+    try:
+        request()
+    except Exception:
+        if not hosts:
+            raise
+    print(json.dumps(sorted(hosts)))
+`;
+
+async function evaluate(release, script) {
+  const env = { PYTHONPATH: programs, PYTHONDONTWRITEBYTECODE: "1" };
+  const output = await run(await pythonOf(release), ["-c", prelude + script], { env });
+  return JSON.parse(output.trim().split("\n").at(-1));
+}
+
+for (const release of catalogue.service("keystone")!.releases)
+  test(`${release}: the internal tenant's quota can be set`, async () => {
+    const script = `from cinder_internal_tenant import db
+print(json.dumps([callable(db.quota_update), callable(db.quota_create)]))`;
+    assert.deepEqual(await evaluate(release, script), [true, true]);
+  });
+
+const polling = (module, method) => `
+import ceilometer_polling
+from ceilometer import ${module}, keystone_client, service
+ceilometer_polling.correct_sdk_options()
+conf = service.prepare_service([], [])
+conf.set_override("interface", "internal", "service_credentials")
+keystone_client.get_session = lambda *_, **__: session
+hosts_of(${module}.Client(conf).${method})`;
+
+test("2026.2: Ceilometer polls volumes at the internal endpoint", async () => {
+  assert.deepEqual(await evaluate("2026.2", polling("cinder_client", "list_volumes")), ["internal.invalid"]);
+});
+
+for (const release of ["2026.1", "2026.2"])
+  test(`${release}: Ceilometer polls floating IPs at the internal endpoint`, async () => {
+    assert.deepEqual(await evaluate(release, polling("neutron_client", "fip_get_all")), ["internal.invalid"]);
+  });
+
+test("2026.2: Magnum calls Keystone's internal endpoint, also without keystoneclient", async () => {
+  const script = `
+import sys
+sys.modules["keystoneclient"] = None
+import internal_keystone
+internal_keystone.use()
+from magnum.common import keystone
+client = keystone.KeystoneClientV3(MagicMock())
+client._session = session
+hosts_of(lambda: client.client.get_project("one"))`;
+  assert.deepEqual(await evaluate("2026.2", script), ["internal.invalid"]);
+});
