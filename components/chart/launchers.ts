@@ -1,4 +1,5 @@
 import { describe, type KubeObject } from "./object";
+import type { Warn } from "./patch";
 import { mapContainers } from "./pod-fields";
 
 /** Words in a container's command that run the program after them, such as `["nice", "-n", "5"]`. */
@@ -19,6 +20,7 @@ export function withLaunchersHidden(
   objects: KubeObject[],
   launchers: Launcher[],
   patch: (objects: KubeObject[]) => KubeObject[],
+  warn?: Warn,
 ): KubeObject[] {
   const hiddenIn = new Map<string, Hidden>();
   const bare = mapCommands(objects, (command, container) => {
@@ -28,7 +30,14 @@ export function withLaunchersHidden(
   });
   return mapCommands(patch(bare), (command, container) => {
     const hidden = hiddenIn.get(container);
-    return hidden ? restore(command, hidden) : command;
+    if (!hidden) return command;
+    const restored = restore(command, hidden);
+    if (!hidden.words.every((word) => restored.includes(word)))
+      warn?.(
+        `a patch changes how ${container} starts its program, which then runs without \`${hidden.words.join(" ")}\`\n` +
+          "  fix: put those words before the program in your patch",
+      );
+    return restored;
   });
 }
 
@@ -57,7 +66,7 @@ function mapCommands(
   return objects.map((object) =>
     mapContainers(object, (container) => {
       if (!Array.isArray(container?.command)) return container;
-      const id = `${describe(object)} ${container.name as string}`;
+      const id = `container ${container.name as string} of ${describe(object)}`;
       return { ...container, command: change(container.command as string[], id) };
     }),
   );

@@ -94,8 +94,11 @@ export function prepareObjects(
   const { namespace, transformers } = args;
   const objects = withoutForeignHooks(objectsOf(documents, chartName(args.chart), namespace));
   const rendered = withResources(objects, transformers?.resources, namespace);
-  const patched = withLaunchersHidden(rendered, args.launchers ?? [], (bare) =>
-    applyPatches(bare, args.patches, warn),
+  const patched = withLaunchersHidden(
+    rendered,
+    args.launchers ?? [],
+    (bare) => applyPatches(bare, args.patches, warn),
+    warn,
   );
   const changed = transform(patched, transformers);
   const prepared = renameChanged(rendered, args.postRender?.(changed, rendered) ?? changed);

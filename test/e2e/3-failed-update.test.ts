@@ -66,7 +66,7 @@ test("An update waits for a running restore", async () => {
   let ended;
   const { code, stdout } = await pulumi(update, {}, "aio", (line) => {
     if (line.includes(`changing the databases: ${metadata.labels["job-name"]}`))
-      ended ??= kubectl("exec", "-n", namespace, metadata.name, "-c", "1-fetch", "--", "touch", finished);
+      ended ??= kubectl("exec", "-n", namespace, metadata.name, "-c", "1-cache", "--", "touch", finished);
   });
   assert.ok(ended, stdout);
   await Promise.all([ended, restore]);

@@ -38,14 +38,25 @@ test("Instances that are now on another node are locked", async () => {
 });
 
 test("A second restore locks the instances that are still on another node", async () => {
+  const lock = (uuid) => `${reasons} ('${uuid}', 'locked_reason', '${moved} b', 0)`;
   const locked = await nova({
-    restored: `${instances} ('again', 'a', 0), ('undone', 'b', 0), ('forged', 'a', 0)`,
-    live: `${instances} ('again', 'a', 0), ('undone', 'a', 0), ('forged', 'a', 0);
-      UPDATE instances SET locked_by = IF(uuid = 'forged', 'owner', 'admin');
-      INSERT instance_system_metadata (instance_uuid, \`key\`, value, deleted) SELECT uuid, 'locked_reason', '${moved} b', 0 FROM instances`,
+    restored: `${instances} ('again', 'a', 0), ('undone', 'b', 0), ('forged', 'a', 0), ('resolved', 'a', 0); ${lock("resolved")};
+      UPDATE instances SET locked = TRUE, locked_by = 'admin' WHERE uuid = 'resolved'`,
+    live: `${instances} ('again', 'a', 0), ('undone', 'a', 0), ('forged', 'a', 0), ('resolved', 'a', 0);
+      ${lock("forged")}; UPDATE instance_system_metadata SET created_at = NOW(); ${lock("again")}; ${lock("undone")}`,
     query: locks,
   });
   assert.deepEqual(locked, [`again\t${moved} b`]);
+});
+
+test("An evacuation ends if its instance is back, even when an earlier restore has removed its record", async () => {
+  const statuses = await nova({
+    restored: `${instances} ('back', 'b', 0), ('away', 'b', 0);
+      INSERT migrations (instance_uuid, migration_type, status, source_compute) SELECT uuid, 'evacuation', 'done', 'a' FROM instances`,
+    live: `${instances} ('back', 'a', 0), ('away', 'c', 0)`,
+    query: "SELECT status FROM migrations ORDER BY instance_uuid",
+  });
+  assert.deepEqual(statuses, ["done", "completed"]);
 });
 
 test("Evacuations that have ended since stay ended", async () => {
@@ -82,11 +93,13 @@ test("Instances keep their power state on the same node, and lose the tasks that
 
 test("A compute node that was added since keeps its service, in the restored version", async () => {
   const insert = "INSERT services (host, `binary`, version, deleted) VALUES";
+  const revived = (deleted) =>
+    `INSERT services (uuid, host, \`binary\`, deleted) VALUES ('1', 'revived', 'nova-compute', ${deleted})`;
   const services = await nova({
-    restored: `${insert} ('old', 'nova-compute', 66, 0)`,
+    restored: `${insert} ('old', 'nova-compute', 66, 0); ${revived(2)}`,
     live: `${insert} ('old', 'nova-compute', 68, 0), ('added', 'nova-compute', 68, 0), ('removed', 'nova-compute', 68, 3),
-      ('pod', 'nova-conductor', 68, 0)`,
-    query: "SELECT host, version FROM services ORDER BY 1",
+      ('pod', 'nova-conductor', 68, 0); ${revived(0)}`,
+    query: "SELECT host, version FROM services WHERE deleted = 0 ORDER BY 1",
   });
   assert.deepEqual(services, ["added\t66", "old\t66"]);
 });
@@ -100,6 +113,16 @@ test("Bare metal nodes with another instance or state are put into maintenance",
     query: "SELECT uuid FROM nodes WHERE maintenance ORDER BY 1",
   });
   assert.deepEqual(held, ["deployed", "reused", "unenrolled"]);
+});
+
+test("A repeated restore keeps that maintenance", async () => {
+  const insert = "INSERT nodes (uuid, provision_state, maintenance, maintenance_reason) VALUES";
+  const held = await safeguard("ironic", ["nodes"], {
+    restored: `${insert} ('deployed', 'available', 0, NULL)`,
+    live: `${insert} ('deployed', 'available', 1, 'Its state or instance has changed since the restored backup')`,
+    query: "SELECT maintenance FROM nodes",
+  });
+  assert.deepEqual(held, ["1"]);
 });
 
 test("No bare metal node is put into maintenance for an empty database", async () => {

@@ -75,6 +75,16 @@ sql "DROP TABLE IF EXISTS genestack.pending_restore;
   CREATE TABLE genestack.pending_restore (name VARCHAR(255) PRIMARY KEY) ENGINE=InnoDB;
   INSERT INTO genestack.pending_restore VALUES ('$restore')"
 
+# Their open transactions would hold up the safeguards and the swap.
+end_other_sessions() {
+  mariadb "${server[@]}" --delimiter=// -e "BEGIN NOT ATOMIC
+    DECLARE CONTINUE HANDLER FOR 1094 BEGIN END; # it has ended itself
+    FOR one IN (SELECT id FROM information_schema.processlist WHERE user NOT IN ('root', 'system user'))
+    DO KILL one.id; END FOR;
+  END"
+}
+end_other_sessions
+
 # Some services act on outdated rows by themselves. A safeguard may read the current tables, whose loss must not stop a restore.
 for new in $filled; do
   safeguard=${0%/*}/${new%"$restored"}-safeguard.sql
@@ -82,13 +92,7 @@ for new in $filled; do
     echo "${safeguard##*/} was not applied; see docs/restore.md#effects-on-running-resources" >&2
 done
 
-# Transactions that are open would hold it up.
-end_others="FOR one IN (SELECT id FROM information_schema.processlist WHERE user NOT IN ('root', 'system user'))
-  DO KILL one.id; END FOR"
-mariadb "${server[@]}" --delimiter=// -e "BEGIN NOT ATOMIC
-  DECLARE CONTINUE HANDLER FOR 1094 BEGIN END; # it has ended itself
-  $end_others;
-END"
+end_other_sessions
 sql "SET lock_wait_timeout = 60; RENAME TABLE $(paste --serial --delimiters=, <<<"$all");
   INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP())"
 drop "$restored"

@@ -370,7 +370,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-9dc3fda13a01
+                      name: backup-direct-restore-programs-0d33728db275
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -531,7 +531,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-e708165d980b
+                      name: backup-drill-programs-bb287261cdad
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -2330,7 +2330,7 @@ metadata:
   name: backup-before-programs-fc63557b22f5
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-9dc3fda13a01
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-0d33728db275
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3515,35 +3515,51 @@ data:
     )
     WHERE restored.resource_type IN ('networks', 'subnets', 'ports', 'routers', 'floatingips', 'address_groups');
   nova-safeguard.sql: |
-    -- An instance that has moved since the backup must not start on its old node, with the same disks.
-    -- moved_lock.py recognizes the reason of its lock. After an earlier restore, only that has its real node.
+    -- An instance that has moved since the backup must not start on its old node, with the same disks. It gets a lock that
+    -- moved_lock.py recognizes. Users can give the same reason, but only this file writes one without created_at.
     SET @moved = 'Moved since the restored backup to ';
+    SET @pattern = CONCAT(@moved, '%');
+
+    -- Such a lock in the backup may have been resolved since.
+    UPDATE instances AS restored JOIN nova.instances AS live USING (uuid, deleted)
+    JOIN instance_system_metadata AS reason ON reason.instance_uuid = uuid
+    SET restored.locked = FALSE, restored.locked_by = NULL
+    WHERE reason.`key` = 'locked_reason' AND reason.created_at IS NULL AND reason.value LIKE BINARY @pattern;
+
+    DELETE reason FROM instance_system_metadata AS reason JOIN instances ON reason.instance_uuid = uuid
+    WHERE reason.`key` = 'locked_reason' AND reason.created_at IS NULL AND NOT locked;
+
+    -- After an earlier restore, only the reason has the real node.
     INSERT instance_system_metadata (instance_uuid, `key`, value, deleted)
     SELECT uuid, 'locked_reason', CONCAT(@moved, location), 0
     FROM (
       SELECT uuid, restored.host, COALESCE(SUBSTRING_INDEX(reason.value, ' ', -1), live.host) AS location
-      FROM instances AS restored JOIN nova.instances AS live USING (uuid)
+      FROM instances AS restored JOIN nova.instances AS live USING (uuid, deleted)
       LEFT JOIN nova.instance_system_metadata AS reason
-        ON reason.instance_uuid = uuid AND reason.`key` = 'locked_reason' AND reason.deleted = 0
-        AND reason.value LIKE BINARY CONCAT(@moved, '%') AND live.locked_by = 'admin'
-      WHERE restored.deleted = 0 AND live.deleted = 0
+        ON reason.instance_uuid = uuid AND reason.`key` = 'locked_reason' AND reason.created_at IS NULL AND reason.value LIKE BINARY @pattern
+      WHERE restored.deleted = 0
     ) AS located
     WHERE location IS NOT NULL AND NOT host <=> location;
 
     DELETE older FROM instance_system_metadata AS older JOIN instance_system_metadata AS newer USING (instance_uuid, `key`)
     WHERE older.`key` = 'locked_reason' AND older.id < newer.id;
 
-    -- Only these reasons lack a time.
     UPDATE instances JOIN instance_system_metadata AS reason ON reason.instance_uuid = uuid
     SET locked = TRUE, locked_by = 'admin'
-    WHERE reason.`key` = 'locked_reason' AND reason.deleted = 0 AND reason.created_at IS NULL;
+    WHERE reason.`key` = 'locked_reason' AND reason.created_at IS NULL;
 
     -- At startup, nova-compute destroys the instances of unfinished evacuations from its node, even if they have returned since.
     UPDATE migrations AS restored JOIN nova.migrations AS live USING (uuid)
     SET restored.status = live.status
     WHERE restored.migration_type = 'evacuation' AND live.status IN ('completed', 'failed', 'error');
 
-    -- With reclaim_instance_interval, it would delete an instance that has been undeleted since.
+    -- An earlier restore may have removed the live record.
+    UPDATE migrations JOIN instance_system_metadata AS reason USING (instance_uuid)
+    SET status = 'completed'
+    WHERE migration_type = 'evacuation' AND status = 'done'
+      AND reason.`key` = 'locked_reason' AND reason.created_at IS NULL AND SUBSTRING_INDEX(reason.value, ' ', -1) = source_compute;
+
+    -- With reclaim_instance_interval, nova-compute would delete an instance that has been undeleted since.
     UPDATE instances AS restored JOIN nova.instances AS live USING (uuid)
     SET restored.vm_state = 'stopped', restored.deleted_at = NULL
     WHERE restored.deleted = 0 AND live.deleted = 0 AND restored.vm_state = 'soft-delete' AND live.vm_state <> 'soft-delete';
@@ -3554,10 +3570,10 @@ data:
     WHERE restored.deleted = 0
       AND restored.vm_state IN ('active', 'stopped', 'paused', 'suspended') AND live.vm_state IN ('active', 'stopped', 'paused', 'suspended');
 
-    -- It would repeat or revert a task that has ended since, such as a resize.
+    -- It would repeat or revert a task that has ended since, such as a resize. Its reset of a live migration does no harm.
     UPDATE instances AS restored JOIN nova.instances AS live USING (uuid, deleted)
     SET restored.task_state = NULL
-    WHERE restored.deleted = 0 AND NOT restored.task_state <=> live.task_state;
+    WHERE restored.deleted = 0 AND restored.task_state <> 'migrating' AND NOT restored.task_state <=> live.task_state;
 
     -- It refuses to start on a node that has instances but no service. After a rollback, the live version would be too new.
     INSERT services (uuid, host, `binary`, topic, disabled, disabled_reason, forced_down, report_count, deleted, created_at, version)
@@ -3565,7 +3581,8 @@ data:
       COALESCE((SELECT MAX(version) FROM services AS restored), version)
     FROM nova.services AS live
     WHERE deleted = 0 AND `binary` = 'nova-compute' AND NOT EXISTS (
-      SELECT * FROM services AS restored WHERE restored.host = live.host AND restored.`binary` = live.`binary` AND restored.deleted = 0
+      SELECT * FROM services AS restored
+      WHERE restored.uuid = live.uuid OR (restored.host = live.host AND restored.`binary` = live.`binary` AND restored.deleted = 0)
     );
   replay-log.sh: |
     #!/bin/bash
@@ -3691,6 +3708,16 @@ data:
       CREATE TABLE genestack.pending_restore (name VARCHAR(255) PRIMARY KEY) ENGINE=InnoDB;
       INSERT INTO genestack.pending_restore VALUES ('$restore')"
 
+    # Their open transactions would hold up the safeguards and the swap.
+    end_other_sessions() {
+      mariadb "${server[@]}" --delimiter=// -e "BEGIN NOT ATOMIC
+        DECLARE CONTINUE HANDLER FOR 1094 BEGIN END; # it has ended itself
+        FOR one IN (SELECT id FROM information_schema.processlist WHERE user NOT IN ('root', 'system user'))
+        DO KILL one.id; END FOR;
+      END"
+    }
+    end_other_sessions
+
     # Some services act on outdated rows by themselves. A safeguard may read the current tables, whose loss must not stop a restore.
     for new in $filled; do
       safeguard=${0%/*}/${new%"$restored"}-safeguard.sql
@@ -3698,13 +3725,7 @@ data:
         echo "${safeguard##*/} was not applied; see docs/restore.md#effects-on-running-resources" >&2
     done
 
-    # Transactions that are open would hold it up.
-    end_others="FOR one IN (SELECT id FROM information_schema.processlist WHERE user NOT IN ('root', 'system user'))
-      DO KILL one.id; END FOR"
-    mariadb "${server[@]}" --delimiter=// -e "BEGIN NOT ATOMIC
-      DECLARE CONTINUE HANDLER FOR 1094 BEGIN END; # it has ended itself
-      $end_others;
-    END"
+    end_other_sessions
     sql "SET lock_wait_timeout = 60; RENAME TABLE $(paste --serial --delimiters=, <<<"$all");
       INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP())"
     drop "$restored"
@@ -3939,10 +3960,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-9dc3fda13a01
+  name: backup-direct-restore-programs-0d33728db275
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-e708165d980b
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-bb287261cdad
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -5237,6 +5258,16 @@ data:
       CREATE TABLE genestack.pending_restore (name VARCHAR(255) PRIMARY KEY) ENGINE=InnoDB;
       INSERT INTO genestack.pending_restore VALUES ('$restore')"
 
+    # Their open transactions would hold up the safeguards and the swap.
+    end_other_sessions() {
+      mariadb "${server[@]}" --delimiter=// -e "BEGIN NOT ATOMIC
+        DECLARE CONTINUE HANDLER FOR 1094 BEGIN END; # it has ended itself
+        FOR one IN (SELECT id FROM information_schema.processlist WHERE user NOT IN ('root', 'system user'))
+        DO KILL one.id; END FOR;
+      END"
+    }
+    end_other_sessions
+
     # Some services act on outdated rows by themselves. A safeguard may read the current tables, whose loss must not stop a restore.
     for new in $filled; do
       safeguard=${0%/*}/${new%"$restored"}-safeguard.sql
@@ -5244,13 +5275,7 @@ data:
         echo "${safeguard##*/} was not applied; see docs/restore.md#effects-on-running-resources" >&2
     done
 
-    # Transactions that are open would hold it up.
-    end_others="FOR one IN (SELECT id FROM information_schema.processlist WHERE user NOT IN ('root', 'system user'))
-      DO KILL one.id; END FOR"
-    mariadb "${server[@]}" --delimiter=// -e "BEGIN NOT ATOMIC
-      DECLARE CONTINUE HANDLER FOR 1094 BEGIN END; # it has ended itself
-      $end_others;
-    END"
+    end_other_sessions
     sql "SET lock_wait_timeout = 60; RENAME TABLE $(paste --serial --delimiters=, <<<"$all");
       INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP())"
     drop "$restored"
@@ -5480,7 +5505,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-e708165d980b
+  name: backup-drill-programs-bb287261cdad
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa

@@ -45,3 +45,16 @@ test("A command that runs something else, or runs the program another way, gets 
   ])
     assert.deepEqual(replacedBy(other), other);
 });
+
+test("Only a patch that loses launchers is warned of them", () => {
+  const warningsOf = (value) => {
+    const warnings: string[] = [];
+    patched([{ op: "replace", path, value }], (text) => warnings.push(text));
+    return warnings.join();
+  };
+  assert.match(
+    warningsOf(["taskset", "1", "server"]),
+    /container main of .* without `nice -n5 python fix.py`/,
+  );
+  assert.equal(warningsOf(["taskset", "1", ...command]), "");
+});
