@@ -1,7 +1,7 @@
 // @needs empty-cluster
 // @timeout 5400
 import assert from "node:assert/strict";
-import { chmodSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { chmodSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, before, test } from "node:test";
@@ -11,8 +11,8 @@ import { onNode } from "../../local/node/namespaces";
 import { clusterNodes } from "../../local/node/node";
 import { stackSettings } from "../../local/stack";
 import { eventually, kubectl, labelComputeNodes, make, openstack } from "../support/cloud";
+import { blockWith, follow } from "../support/manual";
 import { genestack, takeBackup } from "../support/operator";
-import { project } from "../support/preview";
 
 /*
  * Servers move between two nodes, in place of the cluster that was there. Each node reaches the servers that it runs by a bridge of
@@ -141,12 +141,10 @@ test("A compute node is removed, and leaves no rows behind", async () => {
   await eventually("its nova-compute is up", 180, async () =>
     (await openstack<{ Host: string }[]>("compute", "service", "list")).some(({ Host }) => Host === node),
   );
-  const [command] = /kubectl exec .*?--by-service/s.exec(manual())!;
-  await run("sh", ["-euc", command.replaceAll("\n", " ")]);
+  const [discover] = blockWith("docs/node-maintenance.md", "--by-service").split("\n");
+  await follow(discover);
   assert.ok(await isUp(node));
 });
-
-const manual = () => readFileSync(join(project, "docs/node-maintenance.md"), "utf8");
 
 const restore = (backup: string) => genestack("restore", backup, "--stack", "aio", "--yes");
 const show = () => openstack("--os-compute-api-version=2.73", "server", "show", "moved");

@@ -20,7 +20,11 @@ async function safeguard(service, tables, { restored, live = "DO 0", query }) {
 }
 
 const nova = (rows) =>
-  safeguard("nova", ["instances", "instance_system_metadata", "migrations", "services"], rows);
+  safeguard(
+    "nova",
+    ["instances", "instance_system_metadata", "migrations", "services", "compute_nodes"],
+    rows,
+  );
 const instances = "INSERT instances (uuid, host, deleted) VALUES";
 const reasons = "INSERT instance_system_metadata (instance_uuid, `key`, value, deleted) VALUES";
 const moved = "Moved since the restored backup to";

@@ -370,7 +370,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-0d33728db275
+                      name: backup-direct-restore-programs-6d343080349a
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -2330,7 +2330,7 @@ metadata:
   name: backup-before-programs-fc63557b22f5
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-0d33728db275
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-6d343080349a
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3584,6 +3584,9 @@ data:
       SELECT * FROM services AS restored
       WHERE restored.uuid = live.uuid OR (restored.host = live.host AND restored.`binary` = live.`binary` AND restored.deleted = 0)
     );
+
+    -- If such a node had been removed before, Nova undeletes its record, and discovers it again only without this mark.
+    UPDATE compute_nodes SET mapped = 0 WHERE deleted <> 0;
   replay-log.sh: |
     #!/bin/bash
     # Replaces the dump in a folder by one with its log applied. Runs under scratch-server.sh.
@@ -3960,7 +3963,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-0d33728db275
+  name: backup-direct-restore-programs-6d343080349a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-bb287261cdad

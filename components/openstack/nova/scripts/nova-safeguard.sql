@@ -67,3 +67,6 @@ WHERE deleted = 0 AND `binary` = 'nova-compute' AND NOT EXISTS (
   SELECT * FROM services AS restored
   WHERE restored.uuid = live.uuid OR (restored.host = live.host AND restored.`binary` = live.`binary` AND restored.deleted = 0)
 );
+
+-- If such a node had been removed before, Nova undeletes its record, and discovers it again only without this mark.
+UPDATE compute_nodes SET mapped = 0 WHERE deleted <> 0;
