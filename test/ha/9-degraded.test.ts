@@ -9,6 +9,8 @@ import { inProject, takeBackup } from "../support/operator";
 
 const outOfService = "node.kubernetes.io/out-of-service";
 
+const user = `after-backup-${Date.now()}`;
+
 let lost: string;
 let backup: string;
 
@@ -22,14 +24,25 @@ async function replaceableNode(): Promise<string> {
 
 before(async () => {
   backup = await takeBackup();
-  await openstack("user", "create", "after-backup");
+  await openstack("user", "create", user);
   lost = await replaceableNode();
   await node("stop", lost);
   await kubectl("wait", "node", lost, "--for=condition=Ready=Unknown", "--timeout=100s");
   // As the eviction does after five minutes. The pods stay Terminating.
-  const { items } = await kubectlJson("get", "pods", "-A", `--field-selector=spec.nodeName=${lost}`);
-  for (const { metadata } of items.filter((pod) => pod.metadata.ownerReferences?.[0].kind !== "DaemonSet"))
-    await kubectl("delete", "pod", metadata.name, "-n", metadata.namespace, "--wait=false");
+  for (const one of [namespace, "operators"])
+    await kubectl(
+      ...[
+        "delete",
+        "pods",
+        "-n",
+        one,
+        `--field-selector=spec.nodeName=${lost}`,
+        "--wait=false",
+        "--ignore-not-found",
+      ],
+      // Only DaemonSets' pods have this label.
+      "--selector=!pod-template-generation",
+    );
   await eventually("the APIs answer", 300, hasLaterUser);
 });
 
@@ -40,8 +53,7 @@ after(async () => {
   await up({}, "base");
 });
 
-const hasLaterUser = async () =>
-  (await openstack("user", "list")).some(({ Name }) => Name === "after-backup");
+const hasLaterUser = async () => (await openstack("user", "list")).some(({ Name }) => Name === user);
 const restore = () => attempt("genestack", ["restore", backup, "--stack", "base", "--yes"], inProject);
 
 test("The rotation of a database password is refused in the preview", async () => {
