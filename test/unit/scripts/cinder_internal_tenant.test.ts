@@ -42,8 +42,8 @@ sys.modules["keystoneauth1.session"] = Module(Session=lambda: None)
 sys.modules["cinder"] = Module(
     context=Module(RequestContext=None),
     exception=Module(ProjectQuotaNotFound=ProjectQuotaNotFound),
-    db=Module(quota_create=quota_create, quota_update=quota_update),
 )
+sys.modules["cinder.db"] = Module(api=Module(quota_create=quota_create, quota_update=quota_update))
 sys.modules["cinder_database"] = Module(connect=lambda: None)
 sys.path.insert(0, sys.argv[1])
 import cinder_internal_tenant, keys
