@@ -2,12 +2,9 @@ import type { KubeObject } from "../../components/chart/object";
 import { lostNodes, lostNodesRemedy } from "../../components/preflight/lost-nodes";
 import { isReady } from "../../components/preflight/scheduling";
 import { UserError } from "../../lib/error";
-import { kubectl } from "../kubectl";
+import { list } from "../kubectl";
 import { listPods } from "../orphans/pods";
 import { statefulSelector } from "./direct";
-
-const list = async (...args: string[]): Promise<KubeObject[]> =>
-  (JSON.parse(await kubectl(["get", ...args, "--output=json"])) as { items: KubeObject[] }).items;
 
 /** After it has replaced the data, a restore must reach every memcached, and finish the rollouts of stateful workloads. */
 export async function refuseLostNodes(services?: string[]): Promise<void> {

@@ -1,4 +1,5 @@
 import { namespacesOf } from "../../components/infrastructure/namespace";
+import { isReady } from "../../components/preflight/scheduling";
 import { UserError } from "../../lib/error";
 import { runKubectl } from "../../lib/kube-context";
 import type { Settings } from "../../settings/schema";
@@ -48,8 +49,6 @@ const isLasting = ({ metadata, status }: Pod): boolean =>
   metadata.labels?.["batch.kubernetes.io/job-name"] === undefined;
 
 function containersOf({ metadata, spec, status }: Pod): RunningContainer[] {
-  // On a lost node, the containers keep their last status.
-  const isUnready = status.conditions?.some(({ type, status }) => type === "Ready" && status !== "True");
   return spec.containers.map(({ name, image }) => {
     const state = status.containerStatuses?.find((one) => one.name === name);
     return {
@@ -57,7 +56,8 @@ function containersOf({ metadata, spec, status }: Pod): RunningContainer[] {
       service: metadata.labels?.["app.kubernetes.io/name"],
       image,
       digest: /sha256:[0-9a-f]{64}$/.exec(state?.imageID ?? "")?.[0],
-      ready: !isUnready && (state?.ready ?? false),
+      // On a lost node, the containers keep their last status.
+      ready: isReady({ status }) && (state?.ready ?? false),
     };
   });
 }

@@ -14,7 +14,7 @@ export interface Taint {
 export const hasLabels = ({ metadata: { labels = {} } }: KubeObject, wanted: Labels): boolean =>
   Object.entries(wanted).every(([key, value]) => labels[key] === value);
 
-export function isReady({ status }: KubeObject): boolean {
+export function isReady({ status }: Partial<KubeObject>): boolean {
   const conditions: { type: string; status: string }[] = status?.conditions ?? [];
   return !conditions.some(({ type, status }) => type === "Ready" && status !== "True");
 }

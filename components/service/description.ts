@@ -37,7 +37,7 @@ export interface ServiceDescription<Options = Configuration> {
   config: Options;
   /** Deprecated options that `config` still needs. Previews do not warn of them. */
   deprecatedOptions?: string[];
-  /** Words put before a program since a release, which patches must not see: chart/launchers.ts. */
+  /** Wrappers in its commands that patches do not see; see chart/launchers.ts. */
   launchers?: string[][];
   /** Files that only those pods read that name them, after the first one and with the same options. */
   overlays?: Record<string, Groups>;

@@ -4,7 +4,7 @@ import { labels } from "../../chart/name-settings";
 import type { Groups } from "../../service/configuration";
 import { consumer, type Workload } from "../../service/description";
 import { helperPath, helperVolume } from "../../service/helpers";
-import { environment, PROGRAMS, python } from "../../service/program";
+import { environment, PROGRAMS, programs, python } from "../../service/program";
 import { imageReference } from "../../service/settings";
 import type { CephPool } from "../../service/storage";
 import type { EnvValues } from "../../service/values";
@@ -205,10 +205,7 @@ function libvirtCompute(files: string[], compute: LibvirtCompute): Workload {
       locks: { path: "/run/lock", host: "/run/lock" },
       firmware: { path: "/etc/qemu/firmware", host: "/var/lib/libvirt/firmware", readOnly: true },
       ...(moves ? { certificates: certificatesVolume } : {}),
-      programs: {
-        path: PROGRAMS,
-        files: ["nova_compute.py", "moved_lock.py", ...(moves ? ["server_files.py", "node-address.sh"] : [])],
-      },
+      programs: programs("nova_compute.py", ...(moves ? ["server_files.py", "node-address.sh"] : [])),
       ...Object.fromEntries(
         fileBackends.map((name) => [
           `volumes-${name}`,
