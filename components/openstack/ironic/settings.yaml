@@ -22,6 +22,8 @@ ironic.network.subnet:
 ironic.network.gateway:
   description: Its router, which must reach the Kubernetes nodes and the cloud's APIs.
   example: 10.20.0.1
+ironic.network.pool:
+  description: Range of IP addresses for bare metal nodes.
 ironic.network.pool.start:
   description: First IP address for bare metal nodes.
   example: 10.20.0.10
