@@ -173,3 +173,10 @@ test("limits that Keystone keeps are asked for where an operator turns them on",
     }).limits;
   assert.deepEqual([limits(true), limits(false)], [true, false]);
 });
+
+test("the upgrade check is skipped only for 2026.2, where it crashes", () => {
+  const storage = { size: "10Gi", accessMode: "ReadWriteOnce" } as const;
+  const isChecked = (release) =>
+    "upgrade-check" in serviceValues(glance({ ...args, storage, release }), around({ release })).jobs!;
+  assert.deepEqual(["2026.1", "2026.2"].map(isChecked), [true, false]);
+});
