@@ -31,8 +31,8 @@ export async function backendFindings(
   if (!owner) return [];
   const target = `${owner.kind.toLowerCase()}/${owner.metadata.name}`;
   const abandoned = owner.metadata.annotations?.[ABANDON]?.split(",") ?? [];
-  const current = mountedFiles(running, owner.metadata.name);
-  const next = mountedFiles(rendered, owner.metadata.name);
+  const current = mountedFiles(running, owner.spec.template.spec);
+  const next = mountedFiles(rendered, workloadIn(rendered, owner.metadata.name)?.spec.template.spec);
   const removed = kinds.flatMap((facts) => removedBackends(facts, current, next));
   const candidates = removed
     .filter(({ partOf }) => !removed.some(({ name }) => name === partOf))
@@ -45,7 +45,7 @@ export async function backendFindings(
     what: `the update removes or replaces ${service}'s ${facts.noun} ${name}, ${content}`,
     remedy:
       `keep it (see genestack:${service}.${facts.setting}), or move or delete its ${facts.resources} first. ` +
-      `To abandon them: kubectl annotate --overwrite -n openstack ${target} ${ABANDON}=${names}`,
+      `To abandon them, until you remove the annotation: kubectl annotate --overwrite -n openstack ${target} ${ABANDON}=${names}`,
     blocks: "every update",
   }));
 }
@@ -89,8 +89,8 @@ const workloadIn = (objects: KubeObject[], name: string): KubeObject | undefined
   objects.find(({ kind, metadata }) => WORKLOADS.has(kind) && metadata.name === name);
 
 /** Other ConfigMaps have files of these names too: those of the Jobs, and of earlier updates. */
-function mountedFiles(objects: KubeObject[], workload: string): MountedFiles {
-  const mounted = configMapsOf(workloadIn(objects, workload)?.spec.template.spec.volumes ?? []);
+export function mountedFiles(objects: KubeObject[], pod?: KubeObject["spec"]): MountedFiles {
+  const mounted = configMapsOf(pod?.volumes ?? []);
   const maps = objects.filter(
     ({ kind, metadata }) => kind === "ConfigMap" && mounted.includes(metadata.name),
   );

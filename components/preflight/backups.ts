@@ -11,10 +11,14 @@ export function checkBackups({ secrets }: Pick<Cluster, "secrets">, { backup }: 
   const missing = keys.filter((key) => !secrets.get(secret)?.has(key));
   if (missing.length === 0) return [];
   const lines = keys.map((key) => `${key}=...`).join(", ");
+  const data = missing.map((key) => `${key}: ...`).join(", ");
   return [
     {
       what: `backups need ${missing.join(" and ")} in the Secret openstack/${secret}`,
-      remedy: `kubectl create secret generic ${secret} -n openstack --from-env-file=FILE, with the lines ${lines}`,
+      // Recreating the Secret could lose the key of existing backups.
+      remedy: secrets.has(secret)
+        ? `kubectl patch secret ${secret} -n openstack --patch-file=FILE, with the line stringData: { ${data} }`
+        : `kubectl create secret generic ${secret} -n openstack --from-env-file=FILE, with the lines ${lines}`,
       blocks: "every update",
     },
   ];

@@ -24,7 +24,7 @@ interface Obstacle {
 
 /** MariaDB and RabbitMQ need a node per replica, and the scheduler must accept these nodes. */
 export function checkControlPlane(
-  { nodes, volumes = [] }: Pick<Cluster, "nodes" | "volumes">,
+  { nodes, volumes = [], servers = [] }: Pick<Cluster, "nodes" | "volumes" | "servers">,
   chosen: Spec,
 ): Finding[] {
   const { settings, footprint } = chosen;
@@ -45,7 +45,23 @@ export function checkControlPlane(
       remedy: [...new Set([...obstacles.values()].flatMap((one) => one?.remedy ?? []))].join("; "),
       blocks: severity(eligible.length, Math.min(needed, nodes.length), settings),
     });
-  return findings;
+  return [...findings, ...excessReplicas(servers, eligible.length, chosen)];
+}
+
+/** The new pods would stay Pending, and RabbitMQ cannot be scaled down again. */
+function excessReplicas(servers: KubeObject[], eligible: number, { settings, footprint }: Spec): Finding[] {
+  const running: number | undefined = servers.find(({ kind }) => kind === "RabbitmqCluster")?.spec.replicas;
+  const wanted = settings.queue.replicas ?? footprint.queue.replicas;
+  if (running === undefined || wanted <= Math.max(running, eligible)) return [];
+  return [
+    {
+      what: `RabbitMQ cannot grow from ${running} to ${wanted} replicas: each needs its own node, and only ${eligible} can run them`,
+      remedy: `add control plane nodes first, or set genestack:queue.replicas to ${running}`,
+      blocks: /tolerations|affinity/.test(JSON.stringify(settings.queue.patches ?? []))
+        ? "nothing"
+        : "every update",
+    },
+  ];
 }
 
 const tooFewNodes = (count: number, needed: number): Finding => ({

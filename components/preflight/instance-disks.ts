@@ -10,8 +10,11 @@ import type { Finding } from "./finding";
 import { queryIn } from "./query";
 
 /** The instances that have a root, ephemeral or swap disk outside Cinder. Offloaded ones have no host. */
-const listInstances = `SELECT DISTINCT i.uuid FROM instances i JOIN block_device_mapping b ON b.instance_uuid = i.uuid
+export const localDisks = `instances i JOIN block_device_mapping b ON b.instance_uuid = i.uuid
   WHERE i.deleted = 0 AND i.host IS NOT NULL AND b.deleted = 0 AND b.destination_type = 'local'`;
+
+export const isRolling = ({ status }: KubeObject): boolean =>
+  (status?.updatedNumberScheduled ?? 0) < status?.currentNumberScheduled;
 
 const location = (pool?: string): string => (pool ? `the Ceph pool ${pool}` : "the compute nodes");
 
@@ -24,7 +27,8 @@ export async function instanceDiskFindings(
   const [compute, libvirt] = ["nova-compute", "nova-libvirt"].map((name) =>
     daemonSets.find(({ metadata }) => metadata.namespace === "openstack" && metadata.name === name),
   );
-  if (!compute || !libvirt || !runsLibvirt(specOf(settings))) return [];
+  // During a rollout, the template does not say where disks are. node-backends.ts then reads the pods.
+  if (!compute || isRolling(compute) || !libvirt || !runsLibvirt(specOf(settings))) return [];
   const containers: { env?: { name: string; value?: string }[] }[] = compute.spec.template.spec.containers;
   const from = containers.flatMap(({ env = [] }) => env).find(({ name }) => name === poolVariable)?.value;
   const to = poolFor("instances", settings)?.pool;
@@ -43,9 +47,8 @@ export async function instanceDiskFindings(
 
 async function lostDisks(kubectl: Kubectl): Promise<string | undefined> {
   try {
-    const instances = (
-      await queryIn(kubectl, "statefulset/nova-conductor", "conductor", listInstances)
-    ).flat();
+    const sql = `SELECT DISTINCT i.uuid FROM ${localDisks}`;
+    const instances = (await queryIn(kubectl, "statefulset/nova-conductor", "conductor", sql)).flat();
     if (instances.length === 0) return undefined;
     const more = instances.length > 5 ? ` and ${instances.length - 5} more` : "";
     return `these instances would lose theirs: ${instances.slice(0, 5).join(", ")}${more}`;

@@ -1,21 +1,13 @@
-import { messageOf } from "../../lib/error";
 import type { Kubectl } from "../../lib/kubectl";
 import type { KubeObject } from "../chart";
 import { lvmBackendOf, volumesByBackend } from "../openstack/cinder/backend-facts";
 import { isGatewayPod } from "../openstack/ovn/access";
-import { ABANDON } from "./backends";
 import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
-import { queryIn } from "./query";
+import { changedBackends } from "./node-backends";
+import { countInstances, isAbandoned, refusal, type Update, usageIn } from "./node-usage";
 import { items } from "./read";
-import { canRunOn, nodeNames } from "./scheduling";
-
-interface Update {
-  nodes: KubeObject[];
-  running: KubeObject[];
-  rendered: KubeObject[];
-  kubectl: Kubectl;
-}
+import { canRunOn } from "./scheduling";
 
 /**
  * Nodes that an update would deselect while instances, routers or volumes depend on them. Kubernetes deletes a DaemonSet's
@@ -32,8 +24,8 @@ export async function placementFindings(
   const services = new Set(rendered.map(serviceOf));
   const running = [...daemonSets, ...workloads].filter((workload) => services.has(serviceOf(workload)));
   const update = { nodes, running, rendered, kubectl };
-  const checks = [strandedInstances(update), strandedRouters(update), strandedVolumes(update)];
-  return (await Promise.all(checks)).flat();
+  const checks = [strandedInstances, strandedRouters, strandedVolumes, changedBackends];
+  return (await Promise.all(checks.map((check) => check(update)))).flat();
 }
 
 const serviceOf = ({ metadata }: KubeObject): string | undefined =>
@@ -56,8 +48,7 @@ async function strandedInstances(update: Update): Promise<Finding[]> {
   }));
   const affected = [...new Set(losses.flatMap(({ nodes }) => nodes))];
   if (affected.length === 0) return [];
-  const sql = "SELECT host, COUNT(*) FROM instances WHERE deleted = 0 GROUP BY 1";
-  const usage = await usageIn(update, "nova-conductor", sql);
+  const usage = await usageIn(update, "nova-conductor", countInstances);
   const occupied = new Set(affected.filter(({ metadata }) => usage(metadata.name)));
   if (occupied.size === 0) return [];
   const lost = losses.filter(({ nodes }) => nodes.some((node) => occupied.has(node)));
@@ -119,31 +110,5 @@ function selected(nodes: KubeObject[], objects: KubeObject[], filter: Filter): K
 
 function deselected({ nodes, running, rendered }: Update, filter: Filter): KubeObject[] {
   const remaining = new Set(selected(nodes, rendered, filter));
-  return selected(nodes, running, filter).filter(
-    (node) => !remaining.has(node) && node.metadata.annotations?.[ABANDON] !== "true",
-  );
+  return selected(nodes, running, filter).filter((node) => !remaining.has(node) && !isAbandoned(node));
 }
-
-/** The number of resources under these names, or why it is unknown. */
-type Usage = (...names: string[]) => number | string;
-
-/** @param sql returns a name and a count in each row */
-async function usageIn({ running, kubectl }: Update, workload: string, sql: string): Promise<Usage> {
-  const owner = running.find(({ metadata }) => metadata.name === workload);
-  // The service is not installed, or its first update has not got that far.
-  if (!owner) return () => 0;
-  const container = owner.metadata.labels!["app.kubernetes.io/component"]!;
-  try {
-    const rows = await queryIn(kubectl, `${owner.kind.toLowerCase()}/${workload}`, container, sql);
-    const counts = new Map(rows.map(([name, count]) => [name, Number(count)]));
-    return (...names) => names.reduce((sum, name) => sum + (counts.get(name) ?? 0), 0);
-  } catch (error) {
-    return () => `${workload} cannot count them: ${messageOf(error).split("\n")[0]}`;
-  }
-}
-
-const refusal = (what: string, nodes: KubeObject[], remedy: string): Finding => ({
-  what: `${what}: ${nodeNames(nodes)}`,
-  remedy: `${remedy}. To abandon a node: kubectl annotate node NODE ${ABANDON}=true`,
-  blocks: "every update",
-});

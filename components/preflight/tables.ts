@@ -77,7 +77,9 @@ export function checkTables(migrations: Migration[], settings: Settings): Findin
     if (!newer) return [];
     return {
       what: `${service} ${release} cannot read its database schema, which was migrated to ${newer.release}`,
-      remedy: "use `genestack rollback`, which also restores the earlier schema and data",
+      remedy:
+        "use `genestack rollback`, which also restores the earlier schema and data. " +
+        "If no update has succeeded yet, see docs/operations.md#start-over",
       blocks: "every update",
     };
   });

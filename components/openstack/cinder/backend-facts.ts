@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { type BackendFacts, listedIn } from "../../service/backend-facts";
+import { type BackendFacts, type EnabledBackend, listedIn } from "../../service/backend-facts";
 
 /** Cached images are volumes too, but belong to no user. */
 const userVolumes =
@@ -8,6 +8,10 @@ const userVolumes =
 /** A volume's host is HOST@BACKEND#POOL. */
 export const volumesByBackend = `SELECT SUBSTRING_INDEX(SUBSTRING_INDEX(host, '#', 1), '@', -1), COUNT(*) FROM ${userVolumes} GROUP BY 1`;
 
+/** Without its module, which differs in cinder_nfs.py and when upstream moves a driver. */
+const driverClass = ({ options }: EnabledBackend): string | undefined =>
+  options.volume_driver?.split(".").at(-1);
+
 const backends: BackendFacts = {
   noun: "backend",
   setting: "backends",
@@ -15,6 +19,7 @@ const backends: BackendFacts = {
   enabled: listedIn("cinder.conf", { DEFAULT: "enabled_backends" }),
   succeeds: (current, next) =>
     current.name === next.name &&
+    driverClass(current) === driverClass(next) &&
     ["rbd_pool", "volume_group"].every((name) => current.options[name] === next.options[name]),
   usage: volumesByBackend,
 };

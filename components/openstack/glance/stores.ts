@@ -1,7 +1,8 @@
+import { basename } from "node:path";
 import { z } from "zod";
 import { isCidr } from "../../../lib/cidr";
 import { objectName } from "../../chart/name-settings";
-import { type BackendFacts, listedIn } from "../../service/backend-facts";
+import { type BackendFacts, groupsIn, listedIn } from "../../service/backend-facts";
 import { type CephSettings, cephStorageName, poolFor } from "../../service/ceph-settings";
 import { environmentName, type Groups } from "../../service/configuration";
 import { type Access, ceph, cephPool, s3, s3Bucket } from "../../service/storage";
@@ -105,16 +106,24 @@ export const storeGroups = (stores: ImageStores) => {
 
 const locationOptions = [
   "filesystem_store_datadir",
+  "mon_host",
   "rbd_store_pool",
+  "s3_store_host",
   "s3_store_bucket",
   "swift_store_container",
 ];
+
+const enabledStores = listedIn("glance-api.conf", { DEFAULT: "enabled_backends" });
 
 export const storeFacts: BackendFacts = {
   noun: "store",
   setting: "stores",
   resources: "images",
-  enabled: listedIn("glance-api.conf", { DEFAULT: "enabled_backends" }),
+  enabled: (files) =>
+    enabledStores(files).map(({ options, ...store }) => {
+      const { mon_host } = groupsIn(files[basename(options.rbd_store_ceph_conf ?? "")])("global");
+      return { ...store, options: { ...options, mon_host } };
+    }),
   // An image's location is a full URL, by which Glance also finds a renamed store: update_store_in_locations.
   succeeds: (current, next) =>
     current.type === next.type &&

@@ -64,11 +64,18 @@ test("a Cinder backend with volumes keeps its name and its pool", async () => {
   ]);
 });
 
+test("a Cinder backend with volumes keeps its driver, in any module", async () => {
+  const nfs = { volume_driver: "cinder.volume.drivers.nfs.NfsDriver" };
+  const after = (volume_driver) => refused("cinder", { nas: nfs }, { nas: { volume_driver } }, "nas\t1\n");
+  assert.deepEqual(await after("cinder_nfs.NfsDriver"), []);
+  assert.deepEqual(await after("cinder.volume.drivers.pure.PureISCSIDriver"), ["nas"]);
+});
+
 /** A Cinder API with NFS backends, given their shares. */
 function withShares(backends: Record<string, string[]>, annotations = {}): any[] {
   const groups = Object.keys(backends).map((name) => [
     name,
-    { nfs_shares_config: `/etc/cinder/${name}.shares` },
+    { volume_driver: "cinder_nfs.NfsDriver", nfs_shares_config: `/etc/cinder/${name}.shares` },
   ]);
   const objects = objectsWith("cinder", Object.fromEntries(groups), annotations);
   for (const [name, shares] of Object.entries(backends))
@@ -131,6 +138,25 @@ test("a Glance store with images may be renamed, but not replaced", async () => 
   const after = (stores: object) => refused("glance", before, stores, "local\t3\nold\t1\n");
   assert.deepEqual(await after({ "renamed:file": file, "old:s3": { s3_store_bucket: "new" } }), []);
   assert.deepEqual(await after({ "local:rbd": {}, "new:s3": { s3_store_bucket: "new" } }), ["local", "old"]);
+});
+
+test("a Glance store on another server is not a renamed one", async () => {
+  const bucket = (s3_store_host) => ({ s3_store_bucket: "images", s3_store_host });
+  const stays = { "new:s3": bucket("https://b") };
+  assert.deepEqual(await refused("glance", { "old:s3": bucket("https://a"), ...stays }, stays, "old\t1\n"), [
+    "old",
+  ]);
+
+  const pool = (name, monitor) => {
+    const options = { rbd_store_pool: "images", rbd_store_ceph_conf: `/etc/glance/${name}.ceph` };
+    const objects = objectsWith("glance", { [`${name}:rbd`]: options });
+    objects[1].data[`${name}.ceph`] = `[global]\nmon_host = ${monitor}\n`;
+    return objects;
+  };
+  const count = async (next) => (await findings("glance", pool("old", "a"), next, "old\t1\n")).length;
+  assert.equal(await count(pool("new", "b")), 1);
+  assert.equal(await count(pool("new", "a")), 0);
+  assert.equal(await count(pool("old", "b")), 0);
 });
 
 test("a provider network with networks stays, as a flat or a VLAN network", async () => {

@@ -367,6 +367,20 @@ test("A service that joins a running cloud needs a class for its shared volume",
   assert.deepEqual(await found({ patches: [patch] }), [`${unshared}: nothing`]);
 });
 
+test("RabbitMQ grows only as far as there are nodes", async () => {
+  const blocking = async (running, replicas) => {
+    const servers = [{ kind: "RabbitmqCluster", metadata: { name: "queue" }, spec: { replicas: running } }];
+    const found = await findings({ servers }, { queue: { replicas } });
+    return found.filter(({ blocks }) => blocks === "every update").map(({ what }) => what);
+  };
+  assert.match(
+    (await blocking(3, 5)).join(),
+    /^RabbitMQ cannot grow from 3 to 5 replicas.* only 3 can run them$/,
+  );
+  assert.deepEqual(await blocking(1, 3), []);
+  assert.deepEqual(await blocking(5, 5), []);
+});
+
 test("A bucket with restore points needs its Secret before any update", async () => {
   const bucket = { endpoint: "https://s3.example.org", bucket: "cloud", secret: "restore-points" };
   const settings = { backup: { target: { type: "s3", ...bucket } } };
@@ -377,7 +391,12 @@ test("A bucket with restore points needs its Secret before any update", async ()
   });
   const [found, ...others] = await findings(withKeys(), settings);
   assert.match(found!.what, /^backups need encryptionKey in the Secret openstack\/restore-points$/);
-  assert.match(found!.remedy, /^kubectl create secret generic restore-points -n openstack /);
+  assert.match(
+    found!.remedy,
+    /^kubectl patch secret restore-points .* stringData: \{ encryptionKey: \.\.\. \}$/,
+  );
+  const [absent] = await findings({ secrets: new Map() }, settings);
+  assert.match(absent!.remedy, /^kubectl create secret generic restore-points -n openstack /);
   assert.deepEqual([found!.blocks, others], ["every update", []]);
   assert.deepEqual(await findings(withKeys("encryptionKey"), settings), []);
 });

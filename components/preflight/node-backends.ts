@@ -1,0 +1,109 @@
+import { basename } from "node:path";
+import type { KubeObject } from "../chart";
+import { poolVariable } from "../openstack/nova/ceph";
+import { groupsIn } from "../service/backend-facts";
+import { mountedFiles } from "./backends";
+import type { Finding } from "./finding";
+import { isRolling, localDisks } from "./instance-disks";
+import { countInstances, isAbandoned, refusal, type Update, usageIn } from "./node-usage";
+import { items } from "./read";
+import { canRunOn } from "./scheduling";
+
+/** Something that an agent must keep while its node has instances. */
+interface Backend {
+  noun: string;
+  isAgent: (daemonSet: KubeObject) => boolean;
+  /** @param objects include the pod's ConfigMaps */
+  read: (pod: KubeObject["spec"], objects: KubeObject[]) => string | undefined;
+  /** SQL with a row for each node: its name, and the number of instances that depend on the backend. */
+  usage: string;
+}
+
+interface Container {
+  name: string;
+  command?: string[];
+  env?: { name: string; value?: string }[];
+}
+
+/** ovn-controller switches the bridges at once, but no update replaces the pods of ovs-vswitchd. */
+const datapath: Backend = {
+  noun: "Open vSwitch datapath",
+  // A datapath that no node supports must be correctable.
+  isAgent: ({ metadata, status }) => metadata.name === "ovn-vswitchd" && status?.numberReady !== 0,
+  read: ({ initContainers = [] }) =>
+    (initContainers as Container[]).find(({ name }) => name === "datapath")?.command?.at(-1),
+  usage: countInstances,
+};
+
+/** Unlike instance-disks.ts, this sees options, compute groups, patches and unfinished rollouts. */
+const disks: Backend = {
+  noun: "instance disk backend",
+  isAgent: ({ metadata }) => /^nova-compute(-|$)/.test(metadata.name),
+  read: (pod, objects) => {
+    const files = mountedFiles(objects, pod);
+    if (!files["nova.conf"]) return undefined;
+    const containers: Container[] = pod.containers;
+    const words = containers.flatMap(({ command = [] }) => command);
+    const names = words.filter((word) => word.startsWith("--config-file=")).map((word) => basename(word));
+    const options = Object.assign({}, ...names.map((name) => groupsIn(files[name])("libvirt")));
+    const variable = containers.flatMap(({ env = [] }) => env).find(({ name }) => name === poolVariable);
+    const pool = variable?.value ?? options.images_rbd_pool ?? "rbd";
+    if (options.images_type === "rbd") return `the Ceph pool ${pool}`;
+    if (options.images_type === "lvm") return `the volume group ${options.images_volume_group}`;
+    // Nova records the format of each file in disk.info.
+    return "files";
+  },
+  usage: `SELECT host, COUNT(DISTINCT i.uuid) FROM ${localDisks} GROUP BY 1`,
+};
+
+/** Nodes with instances on which an update would switch such a backend. */
+export async function changedBackends(update: Update): Promise<Finding[]> {
+  const computes = update.running.filter(disks.isAgent);
+  if (computes.length === 0) return [];
+  const kinds = computes.some(isRolling) ? "configmaps,pods" : "configmaps";
+  const selector = "--selector=app.kubernetes.io/name=nova";
+  const running = [
+    ...update.running,
+    ...(await items(update.kubectl, kinds, "--namespace=openstack", selector)),
+  ];
+  return (await Promise.all([datapath, disks].map((backend) => changed(backend, update, running)))).flat();
+}
+
+async function changed(backend: Backend, update: Update, running: KubeObject[]): Promise<Finding[]> {
+  const [before, after] = [backendsIn(backend, running), backendsIn(backend, update.rendered)];
+  const affected = update.nodes.filter(
+    (node) => before(node) && after(node) && before(node) !== after(node) && !isAbandoned(node),
+  );
+  if (affected.length === 0) return [];
+  const usage = await usageIn(update, "nova-conductor", backend.usage);
+  const occupied = affected.filter(({ metadata }) => usage(metadata.name));
+  const [first] = occupied;
+  if (!first) return [];
+  const count = usage(...occupied.map(({ metadata }) => metadata.name));
+  return [
+    refusal(
+      `the update changes the ${backend.noun} from ${before(first)} to ${after(first)} on nodes with instances (${count})`,
+      occupied,
+      "revert the change, or first shelve and offload the instances of `openstack server list --all-projects --host NODE`, " +
+        "which discards their ephemeral disks",
+    ),
+  ];
+}
+
+/** Returns a lookup of each node's backend: that of its pod if `objects` has it, and otherwise that of its DaemonSet. */
+function backendsIn(
+  { isAgent, read }: Backend,
+  objects: KubeObject[],
+): (node: KubeObject) => string | undefined {
+  const agents = objects.filter((object) => object.kind === "DaemonSet" && isAgent(object));
+  const names = new Set(agents.map(({ metadata }) => metadata.name));
+  const pods = objects.filter(
+    ({ kind, metadata }) => kind === "Pod" && names.has(metadata.ownerReferences?.[0]?.name),
+  );
+  const ofPods = new Map(pods.map(({ spec }) => [spec.nodeName, read(spec, objects)]));
+  const templates = agents.map(({ spec: { template } }) => ({
+    pod: template.spec,
+    value: read(template.spec, objects),
+  }));
+  return (node) => ofPods.get(node.metadata.name) ?? templates.find(({ pod }) => canRunOn(pod, node))?.value;
+}
