@@ -77,3 +77,45 @@ client._session = session
 hosts_of(lambda: client.client.get_project("one"))`;
   assert.deepEqual(await evaluate("2026.2", script), ["internal.invalid"]);
 });
+
+for (const release of ["2024.1", "2026.2"])
+  test(`${release}: a restore renews the serials of Designate's primary zones only`, async () => {
+    const script = `
+import tempfile, sqlalchemy
+from designate_database import renew_zones
+with tempfile.NamedTemporaryFile() as file:
+    url = f"sqlite:///{file.name}"
+    def execute(statement):
+        with sqlalchemy.create_engine(url).begin() as connection:
+            result = connection.execute(sqlalchemy.text(statement))
+            return result.scalars().all() if result.returns_rows else None
+    execute("CREATE TABLE zones (type, deleted, increment_serial)")
+    execute("INSERT INTO zones VALUES ('PRIMARY', '0', 0), ('PRIMARY', 'id', 0), ('SECONDARY', '0', 0)")
+    renew_zones(url)
+    print(json.dumps(execute("SELECT increment_serial FROM zones")))`;
+    assert.deepEqual(await evaluate(release, script), [1, 0, 0]);
+  });
+
+for (const release of catalogue.service("cloudkitty")!.releases)
+  test(`${release}: a period that CloudKitty rates again is billed once`, async () => {
+    const script = `
+import datetime, sys, tempfile
+sys.modules["cloudkitty.cli.processor"] = MagicMock()
+sys.argv = ["processor"]
+import cloudkitty_processor
+from cloudkitty import dataframe, db, storage
+from oslo_config import cfg
+file = tempfile.NamedTemporaryFile()
+cfg.CONF.set_override("connection", f"sqlite:///{file.name}", "database")
+frames = storage.get_storage(version=1, backend="sqlalchemy")
+model = frames.storage.frame_model
+with db.session_for_write() as session:
+    model.__table__.create(session.connection())
+for scope, hour in ("a", 1), ("b", 2), ("a", 2), ("a", 2):
+    start, end = (datetime.datetime(2030, 1, 1, one, tzinfo=datetime.UTC) for one in (hour, hour + 1))
+    usage = {"volume": [dataframe.DataPoint("GiB", 1, 1, {"id": volume}, {}) for volume in "xy"]}
+    frames.push([dataframe.DataFrame(start, end, usage)], scope)
+with db.session_for_read() as session:
+    print(json.dumps(sorted(f"{row.tenant_id}{row.begin.hour}" for row in session.query(model))))`;
+    assert.deepEqual(await evaluate(release, script), ["a1", "a1", "a2", "a2", "b2", "b2"]);
+  });

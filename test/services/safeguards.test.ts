@@ -202,3 +202,42 @@ test("An archive policy keeps its current retention", async () => {
   });
   assert.deepEqual(definitions, ['[{"points": 365}]']);
 });
+
+const cinder = (rows) => safeguard("cinder", ["volumes", "quota_usages"], rows);
+
+test("A volume that has grown since keeps its size, and its project's usage is recounted", async () => {
+  const volumes = (grown, same) =>
+    `INSERT volumes (id, project_id, size, deleted) VALUES ('grown', 'a', ${grown}, 0), ('same', 'b', ${same}, 0)`;
+  const sizes = await cinder({
+    restored: `${volumes(10, 5)}; INSERT quota_usages (project_id, in_use) VALUES ('a', 10), ('b', 5)`,
+    live: volumes(100, 5),
+    query: "SELECT size, until_refresh FROM volumes JOIN quota_usages USING (project_id) ORDER BY project_id",
+  });
+  assert.deepEqual(sizes, ["100\t1", "5\tNULL"]);
+});
+
+test("The deletion of a volume is resumed unless it has failed", async () => {
+  const insert = "INSERT volumes (id, status, deleted) VALUES";
+  const statuses = await cinder({
+    restored: `${insert} ('1', 'deleting', 0), ('2', 'deleting', 0), ('3', 'deleting', 0)`,
+    live: `${insert} ('1', 'in-use', 0), ('2', 'deleting', 0), ('3', 'deleted', 1)`,
+    query: "SELECT status FROM volumes ORDER BY id",
+  });
+  assert.deepEqual(statuses, ["available", "deleting", "deleting"]);
+});
+
+test("Freezer's jobs that have been completed, stopped or deleted since do not start", async () => {
+  const jobs = (...rows) =>
+    `INSERT jobs (id, schedule, deleted) VALUES ${rows.map(
+      ([status, deleted = 0], id) => `(${id}, '{"status": "${status}", "event": "start"}', ${deleted})`,
+    )}`;
+  const schedules = await safeguard("freezer", ["jobs"], {
+    restored: jobs(["running"], ["scheduled"], ["scheduled"], ["scheduled"]),
+    live: jobs(["completed"], ["stop"], ["scheduled", 1], ["running"]),
+    query: "SELECT schedule FROM jobs ORDER BY id",
+  });
+  assert.deepEqual(
+    schedules.map((line) => Object.values(JSON.parse(line)).join()),
+    ["completed,", "stop,", "stop,", "scheduled,start"],
+  );
+});

@@ -5,7 +5,7 @@ import { untilListening } from "../../service/await-connections";
 import { environmentName } from "../../service/configuration";
 import { consumer, type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
-import { environment, importable, pythonCommand } from "../../service/program";
+import { environment, importable, PROGRAMS, python, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { serviceDomain, serviceProject, nativeHeartbeat } from "../../service/shared-config";
 import { endpoints } from "./definition";
@@ -27,6 +27,11 @@ export class Blazar<const Given = object> extends OpenStackService {
 }
 
 const file = "blazar.conf";
+
+const launcher = [`${PROGRAMS}/blazar_manager.py`];
+
+/** The end of a lease waits up to ten minutes for the deletion of its instances. */
+const shutdownSeconds = 660;
 
 export function blazar({
   region,
@@ -59,13 +64,15 @@ export function blazar({
       }),
       // Begins and ends leases. Two would do it twice.
       manager: {
-        ...consumer(pythonCommand("internal_keystone.py", "blazar.cmd.manager"), {
+        ...consumer([python, ...launcher, `${PROGRAMS}/internal_keystone.py`, "blazar.cmd.manager"], {
           enforces: "all",
           env: [password, { name: environmentName("DEFAULT", "host"), field: "metadata.name" }],
+          gracePeriod: shutdownSeconds + 15,
         }),
         scales: false,
       },
     },
+    launchers: [launcher],
     migrations: {
       "db-sync": [
         `${environment}/bin/blazar-db-manage`,
@@ -89,6 +96,7 @@ export function blazar({
     config: config("blazar", {
       [file]: {
         DEFAULT: {
+          graceful_shutdown_timeout: shutdownSeconds,
           os_auth_protocol: protocol.slice(0, -1),
           os_auth_host: hostname,
           os_auth_port: port,

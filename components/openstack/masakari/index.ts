@@ -33,6 +33,11 @@ export class Masakari<const Given = object> extends OpenStackService {
 
 const file = "masakari.conf";
 
+const launcher = pythonCommand("masakari_engine.py");
+
+/** How long a stopping engine may finish its recoveries. It evacuates three instances at a time, each within 90 s. */
+const recoverySeconds = 1800;
+
 export function masakari({
   region,
   keystone,
@@ -65,7 +70,10 @@ export function masakari({
         ...pipelines,
         env: [...env, ...pipelines.env],
       },
-      engine: consumer([`${environment}/bin/masakari-engine`], { env }),
+      engine: consumer([...launcher, `${environment}/bin/masakari-engine`], {
+        env,
+        gracePeriod: recoverySeconds + 15,
+      }),
       // Masakari's own, which asks Kubernetes, came with 2025.2.
       hostmonitor: {
         command: () => pythonCommand("lost_nodes.py", `/etc/masakari/${file}`, region),
@@ -78,6 +86,7 @@ export function masakari({
       },
       ...instances?.workloads,
     },
+    launchers: [launcher],
     checksUpgrades: true,
     migrations: { "db-sync": [`${environment}/bin/masakari-manage`, "db", "sync"] },
     jobOptions: {},
@@ -100,6 +109,9 @@ export function masakari({
           os_project_domain_name: serviceDomain,
           // Seconds until Nova sees that a node is down: it does before the monitor says so.
           wait_period_after_service_update: 5,
+          graceful_shutdown_timeout: recoverySeconds,
+          // Until the recovery of a killed engine expires, by default after a day, no host of its segment can be changed.
+          notifications_expired_interval: 2 * recoverySeconds,
         },
         // Required since 2026.1. Empty, it stores no progress details of recoveries, like the earlier default.
         ...(release < "2026.1" ? {} : { taskflow: { connection: "" } }),

@@ -366,7 +366,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-6d343080349a
+                      name: backup-direct-restore-programs-ec0705df0011
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -2326,7 +2326,7 @@ metadata:
   name: backup-before-programs-fc63557b22f5
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-6d343080349a
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-ec0705df0011
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3289,6 +3289,22 @@ data:
         if is_file_error or type(error).__module__.startswith(("boto3.", "botocore.")):
             return "check genestack:backup.target, and its Secret"
         return None
+  cinder-safeguard.sql: |
+    -- Cinder recounts such a project's usage at its next reservation.
+    UPDATE quota_usages SET until_refresh = 1
+    WHERE project_id IN (
+      SELECT restored.project_id FROM volumes AS restored JOIN cinder.volumes AS live USING (id, deleted) WHERE live.size > restored.size
+    );
+
+    -- Cinder checks a new size against this one only, so extending a volume that has grown since could truncate it.
+    UPDATE volumes AS restored JOIN cinder.volumes AS live USING (id, deleted)
+    SET restored.size = live.size
+    WHERE live.size > restored.size;
+
+    -- At startup, cinder-volume would resume a deletion that has failed, although the volume may be in use again.
+    UPDATE volumes AS restored JOIN cinder.volumes AS live USING (id, deleted)
+    SET restored.status = 'available'
+    WHERE restored.status = 'deleting' AND live.status <> 'deleting';
   dump-databases.sh: |
     #!/bin/bash
     # Writes all databases of the cloud into a folder, as they were at one moment, and beside them their names, sizes and
@@ -3959,7 +3975,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-6d343080349a
+  name: backup-direct-restore-programs-ec0705df0011
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-bb287261cdad

@@ -234,7 +234,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-70155b2353f2
+                  name: heat-conf-cd21093ad7bf
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -482,7 +482,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-70155b2353f2
+                  name: heat-conf-cd21093ad7bf
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -746,7 +746,7 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: heat
-      terminationGracePeriodSeconds: 75
+      terminationGracePeriodSeconds: 615
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
@@ -773,7 +773,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-70155b2353f2
+                  name: heat-conf-cd21093ad7bf
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -1078,7 +1078,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-70155b2353f2
+                      name: heat-conf-cd21093ad7bf
             - emptyDir: {}
               name: state
   schedule: 20 1 * * *
@@ -1285,7 +1285,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-70155b2353f2
+                      name: heat-conf-cd21093ad7bf
             - emptyDir: {}
               name: state
   schedule: 15 * * * *
@@ -2210,13 +2210,14 @@ metadata:
   name: heat-cfn-programs-83cb1c830735
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-70155b2353f2
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-cd21093ad7bf
 apiVersion: v1
 data:
   heat.conf: |
     [DEFAULT]
     use_stderr = true
     num_engine_workers = 1
+    graceful_shutdown_timeout = 600
     region_name_for_services = RegionOne
     stack_user_domain_name = heat
     stack_domain_admin = heat_domain_admin
@@ -2300,7 +2301,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-conf-70155b2353f2
+  name: heat-conf-cd21093ad7bf
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-connected-py-3b29902a4fbc
@@ -2571,6 +2572,7 @@ data:
     [DEFAULT]
     use_stderr = true
     num_engine_workers = 1
+    graceful_shutdown_timeout = 600
     region_name_for_services = RegionOne
     stack_user_domain_name = heat
     stack_domain_admin = heat_domain_admin

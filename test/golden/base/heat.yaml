@@ -234,7 +234,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-bb8d65c15ac2
+                  name: heat-conf-f4dbf8412f8b
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -482,7 +482,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-bb8d65c15ac2
+                  name: heat-conf-f4dbf8412f8b
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -649,7 +649,7 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: heat
-      terminationGracePeriodSeconds: 75
+      terminationGracePeriodSeconds: 615
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
@@ -676,7 +676,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-bb8d65c15ac2
+                  name: heat-conf-f4dbf8412f8b
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -970,7 +970,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-bb8d65c15ac2
+                      name: heat-conf-f4dbf8412f8b
             - emptyDir: {}
               name: state
   schedule: 20 1 * * *
@@ -1177,7 +1177,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-bb8d65c15ac2
+                      name: heat-conf-f4dbf8412f8b
             - emptyDir: {}
               name: state
   schedule: 15 * * * *
@@ -2102,13 +2102,14 @@ metadata:
   name: heat-cfn-programs-83cb1c830735
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-bb8d65c15ac2
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-f4dbf8412f8b
 apiVersion: v1
 data:
   heat.conf: |
     [DEFAULT]
     use_stderr = true
     num_engine_workers = 2
+    graceful_shutdown_timeout = 600
     region_name_for_services = RegionOne
     stack_user_domain_name = heat
     stack_domain_admin = heat_domain_admin
@@ -2192,7 +2193,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-conf-bb8d65c15ac2
+  name: heat-conf-f4dbf8412f8b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-connected-py-3b29902a4fbc
@@ -2463,6 +2464,7 @@ data:
     [DEFAULT]
     use_stderr = true
     num_engine_workers = 2
+    graceful_shutdown_timeout = 600
     region_name_for_services = RegionOne
     stack_user_domain_name = heat
     stack_domain_admin = heat_domain_admin

@@ -246,7 +246,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-conf-2663d78b5cb5
+                  name: blazar-conf-14f0c74965a8
         - name: programs
           projected:
             sources:
@@ -295,6 +295,7 @@ spec:
       containers:
         - command:
             - /var/lib/openstack/bin/python
+            - /programs/blazar_manager.py
             - /programs/internal_keystone.py
             - blazar.cmd.manager
           env:
@@ -406,7 +407,7 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: blazar
-      terminationGracePeriodSeconds: 75
+      terminationGracePeriodSeconds: 675
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
@@ -433,12 +434,12 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-conf-2663d78b5cb5
+                  name: blazar-conf-14f0c74965a8
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: blazar-manager-programs-91c617944561
+                  name: blazar-manager-programs-9f951a592d61
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -1363,12 +1364,13 @@ metadata:
   name: blazar-api-programs-43dd5912529e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-conf-2663d78b5cb5
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-conf-14f0c74965a8
 apiVersion: v1
 data:
   blazar.conf: |
     [DEFAULT]
     use_stderr = true
+    graceful_shutdown_timeout = 660
     os_auth_protocol = http
     os_auth_host = keystone-api.openstack.svc
     os_auth_port = 5000
@@ -1434,7 +1436,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-conf-2663d78b5cb5
+  name: blazar-conf-14f0c74965a8
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-job-config
@@ -1443,6 +1445,7 @@ data:
   blazar.conf: |
     [DEFAULT]
     use_stderr = true
+    graceful_shutdown_timeout = 660
     os_auth_protocol = http
     os_auth_host = keystone-api.openstack.svc
     os_auth_port = 5000
@@ -1510,9 +1513,37 @@ metadata:
   name: blazar-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-manager-programs-91c617944561
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-manager-programs-9f951a592d61
 apiVersion: v1
 data:
+  blazar_manager.py: |
+    """Runs blazar-manager, which finishes its events after SIGTERM.
+
+    By itself it exits at once. The lease then stays STARTING or TERMINATING, keeps its hosts, and cannot be deleted.
+
+    Usage: blazar_manager.py PROGRAM ARGUMENT...
+    """
+
+    import runpy
+    import sys
+
+    # Before anything else: it makes threads green.
+    import blazar.cmd.manager
+
+    Manager = blazar.cmd.manager.manager_service.ManagerService
+    stop = Manager.stop
+
+
+    def stop_when_idle(manager: Manager) -> None:
+        manager.tg.stop_timers(wait=True)
+        stop(manager)
+
+
+    Manager.stop = stop_when_idle
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
   connected.py: |
     """Tells whether the processes of this container are connected to a server, from what the kernel knows.
 
@@ -1645,7 +1676,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-manager-programs-91c617944561
+  name: blazar-manager-programs-9f951a592d61
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-pool-programs-906465e31596

@@ -453,7 +453,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-processor-programs-3a7560518def
+                  name: cloudkitty-processor-programs-efe922f0cdb8
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -1845,14 +1845,17 @@ metadata:
   name: cloudkitty-metrics-yml-eeccd7d8e53e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-processor-programs-3a7560518def
+# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-processor-programs-efe922f0cdb8
 apiVersion: v1
 data:
   cloudkitty_processor.py: |
-    """Runs cloudkitty-processor, which rates a new project from its first resource on.
+    """Runs cloudkitty-processor, which rates a new project from its first resource on, and each period once.
 
     By itself it begins with the first of the month, and asks Gnocchi for every metric in each empty period since then: thousands of
     requests for each project, during which no other one is rated.
+
+    It also commits a period's frames one by one, and the project's state last. After a stop in between, or a restore of such a moment,
+    it would add the same frames again.
     """
 
     import datetime
@@ -1864,11 +1867,13 @@ data:
     # Modules read options when they are imported.
     service.prepare_service()
 
-    from cloudkitty import orchestrator
+    from cloudkitty import db, orchestrator
+    from cloudkitty.storage.v1.sqlalchemy import SQLAlchemyStorage
     from cloudkitty.utils import tz
 
     Processor = orchestrator.CloudKittyProcessor
     process_scope = Processor.process_scope
+    dispatch = SQLAlchemyStorage._dispatch
 
 
     def skip_empty_periods(processor: Processor, scope: str) -> None:
@@ -1889,7 +1894,14 @@ data:
         process_scope(processor, scope)
 
 
+    def replace_frames(storage: SQLAlchemyStorage, usage: dict, scope: str) -> None:
+        with db.session_for_write() as session:
+            session.query(storage.frame_model).filter_by(tenant_id=scope, begin=storage.usage_start_dt[scope]).delete()
+        dispatch(storage, usage, scope)
+
+
     Processor.process_scope = process_from_first_resource
+    SQLAlchemyStorage._dispatch = replace_frames
     # main() would load the configuration a second time.
     service.prepare_service = lambda: None
     main()
@@ -1977,7 +1989,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-processor-programs-3a7560518def
+  name: cloudkitty-processor-programs-efe922f0cdb8
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-purge-rows-py-b0bf2b263428

@@ -454,7 +454,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-conf-6ad11b2bba73
+                  name: masakari-conf-965d3ce9833f
               - configMap:
                   name: masakari-masakarimonitors-conf-870a4d806638
               - configMap:
@@ -637,7 +637,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-conf-6ad11b2bba73
+                  name: masakari-conf-965d3ce9833f
               - configMap:
                   name: masakari-masakarimonitors-conf-870a4d806638
         - name: programs
@@ -687,6 +687,8 @@ spec:
       automountServiceAccountToken: false
       containers:
         - command:
+            - /var/lib/openstack/bin/python
+            - /programs/masakari_engine.py
             - /var/lib/openstack/bin/masakari-engine
           env:
             - name: DATABASE_PASSWORD
@@ -793,7 +795,7 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: masakari
-      terminationGracePeriodSeconds: 75
+      terminationGracePeriodSeconds: 1815
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
@@ -820,14 +822,14 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-conf-6ad11b2bba73
+                  name: masakari-conf-965d3ce9833f
               - configMap:
                   name: masakari-masakarimonitors-conf-870a4d806638
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: masakari-connected-py-3b29902a4fbc
+                  name: masakari-engine-programs-3284745a1126
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -1067,7 +1069,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: masakari-conf-6ad11b2bba73
+                      name: masakari-conf-965d3ce9833f
                   - configMap:
                       name: masakari-masakarimonitors-conf-870a4d806638
             - emptyDir: {}
@@ -1650,7 +1652,7 @@ metadata:
   name: masakari-api-programs-0ad1174fd44d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-6ad11b2bba73
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-965d3ce9833f
 apiVersion: v1
 data:
   masakari.conf: |
@@ -1664,6 +1666,8 @@ data:
     os_user_domain_name = service
     os_project_domain_name = service
     wait_period_after_service_update = 5
+    graceful_shutdown_timeout = 1800
+    notifications_expired_interval = 3600
 
     [database]
     connection_recycle_time = 60
@@ -1718,10 +1722,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-conf-6ad11b2bba73
+  name: masakari-conf-965d3ce9833f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-connected-py-3b29902a4fbc
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-engine-programs-3284745a1126
 apiVersion: v1
 data:
   connected.py: |
@@ -1799,6 +1803,37 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  masakari_engine.py: |
+    """Runs masakari-engine, which finishes its recoveries after SIGTERM.
+
+    By itself it exits at once, and no engine resumes a running recovery: the lost node's remaining instances stay down.
+
+    Usage: masakari_engine.py PROGRAM OPTION...
+    """
+
+    import runpy
+    import sys
+
+    # Before anything else: it makes threads green.
+    import masakari.cmd.engine
+
+    Service = masakari.cmd.engine.service.Service
+    stop = Service.stop
+
+
+    def stop_when_idle(service: Service) -> None:
+        service.rpcserver.stop()
+        # A periodic task retries the recoveries that have failed.
+        service.tg.stop_timers(wait=True)
+        service.rpcserver.wait()
+        stop(service)
+
+
+    Service.stop = stop_when_idle
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1808,7 +1843,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-connected-py-3b29902a4fbc
+  name: masakari-engine-programs-3284745a1126
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-1187c746fcf0
@@ -2069,6 +2104,8 @@ data:
     os_user_domain_name = service
     os_project_domain_name = service
     wait_period_after_service_update = 5
+    graceful_shutdown_timeout = 1800
+    notifications_expired_interval = 3600
 
     [database]
     connection_recycle_time = 60

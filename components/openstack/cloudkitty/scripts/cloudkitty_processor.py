@@ -1,7 +1,10 @@
-"""Runs cloudkitty-processor, which rates a new project from its first resource on.
+"""Runs cloudkitty-processor, which rates a new project from its first resource on, and each period once.
 
 By itself it begins with the first of the month, and asks Gnocchi for every metric in each empty period since then: thousands of
 requests for each project, during which no other one is rated.
+
+It also commits a period's frames one by one, and the project's state last. After a stop in between, or a restore of such a moment,
+it would add the same frames again.
 """
 
 import datetime
@@ -13,11 +16,13 @@ from oslo_config import cfg
 # Modules read options when they are imported.
 service.prepare_service()
 
-from cloudkitty import orchestrator
+from cloudkitty import db, orchestrator
+from cloudkitty.storage.v1.sqlalchemy import SQLAlchemyStorage
 from cloudkitty.utils import tz
 
 Processor = orchestrator.CloudKittyProcessor
 process_scope = Processor.process_scope
+dispatch = SQLAlchemyStorage._dispatch
 
 
 def skip_empty_periods(processor: Processor, scope: str) -> None:
@@ -38,7 +43,14 @@ def process_from_first_resource(processor: Processor, scope: str) -> None:
     process_scope(processor, scope)
 
 
+def replace_frames(storage: SQLAlchemyStorage, usage: dict, scope: str) -> None:
+    with db.session_for_write() as session:
+        session.query(storage.frame_model).filter_by(tenant_id=scope, begin=storage.usage_start_dt[scope]).delete()
+    dispatch(storage, usage, scope)
+
+
 Processor.process_scope = process_from_first_resource
+SQLAlchemyStorage._dispatch = replace_frames
 # main() would load the configuration a second time.
 service.prepare_service = lambda: None
 main()
