@@ -260,6 +260,8 @@ export interface Workload
   scales?: boolean | "by hand" | number;
   /** Takes its work from the queue: it works while it is connected. */
   consumer?: true;
+  /** How long a consumer may finish its tasks after SIGTERM. It replaces `gracePeriod`. Default: oslo.service's 60. */
+  shutdownSeconds?: number;
   /** Its process exits if its first database connection is refused, so the pod waits for the database. Default: it retries. */
   awaitsDatabase?: true;
   /**

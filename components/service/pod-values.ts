@@ -5,9 +5,9 @@ import { type Configuration, environmentName } from "./configuration";
 import { mainWorkload, type Pod, type ServiceDescription, type Workload } from "./description";
 import { hostCacheEnvironment } from "./host-network";
 import { limitsEnvironment } from "./limits";
-import { noClients, portBehindProxy, PROGRAMS, python, withImports } from "./program";
+import { noClients, portBehindProxy, PROGRAMS, python, pythonCommand, withImports } from "./program";
 import { readReplicaEnvironment } from "./read-replicas";
-import { sharedEnvironment } from "./shared-config";
+import { sharedEnvironment, shutdownTimeout } from "./shared-config";
 import type { Surroundings } from "./surroundings";
 import type { EnvValues, PodValues, ServiceValues, VolumeValues, WorkloadValues } from "./values";
 
@@ -102,6 +102,8 @@ export function workloadValues(
   const api = description.catalog.find((entry) => entry.workload === name);
   let workload = description.workloads[name]!;
   if (api && around.keystone && around.audit) workload = audited(workload, description.name, api.type);
+  if (workload.shutdownSeconds)
+    workload = withLongShutdown(workload, workload.shutdownSeconds, around.queue!.port);
   const exposure = name === mainWorkload(description) ? around : around.exposed?.[name];
   const queue = workload.consumer && connectedTo(around.queue!.host, around.queue!.port);
   const checks = workload.checks ?? queue;
@@ -148,6 +150,13 @@ export function workloadValues(
     replicas: kind === "DaemonSet" ? undefined : replicasOf(workload, around),
   };
 }
+
+const withLongShutdown = (workload: Workload, seconds: number, queuePort: number): Workload => ({
+  ...workload,
+  gracePeriod: seconds + 15,
+  env: [...(workload.env ?? []), shutdownTimeout(seconds)],
+  leave: pythonCommand("stop_disconnected.py", `${queuePort}`),
+});
 
 const proxyFile = `${PROGRAMS}/proxy.cfg`;
 const proxyProgram = `${PROGRAMS}/proxy.sh`;

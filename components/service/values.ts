@@ -211,7 +211,7 @@ const workload = pod.extend({
     .describe("Seconds to finish requests before a pod is killed; default 60."),
   leave: command
     .optional()
-    .describe("preStop command of a pod with a port. Default: wait until no new requests arrive."),
+    .describe("preStop command. Default: a pod with a port waits until no new requests arrive."),
   beside: z
     .record(name, command)
     .optional()

@@ -14,13 +14,13 @@ async function podsOf(service) {
 }
 
 /** Deletes a pod, and returns the containers that had to be killed. A finalizer keeps their last status. */
-async function stop({ metadata: { name } }) {
+async function stop({ metadata: { name } }, gracePeriod = 60) {
   const pod = ["-n", namespace, `pod/${name}`];
   const setFinalizers = (finalizers) =>
     kubectl("patch", ...pod, "--type=merge", `--patch=${JSON.stringify({ metadata: { finalizers } })}`);
   await setFinalizers(["genestack.io/test"]);
   try {
-    await kubectl("delete", ...pod, "--grace-period=60", "--wait=false");
+    await kubectl("delete", ...pod, `--grace-period=${gracePeriod}`, "--wait=false");
     const { containerStatuses, initContainerStatuses = [] } = await eventually(
       `${name} stops`,
       120,
@@ -43,13 +43,34 @@ for (const service of ["ovn", ...definitions.map(({ name }) => name)].reverse())
   test(`The idle pods of ${service} stop on SIGTERM, and their replacements become ready`, async () => {
     const pods = await podsOf(service);
     assert.notEqual(pods.length, 0);
-    const killed = await Promise.all(pods.map(stop));
+    const killed = await Promise.all(pods.map((pod) => stop(pod)));
     await eventually("the replacements are ready", 290, async () => {
       const replacements = await podsOf(service);
       return replacements.length > 0 && replacements.every(isReady);
     });
     assert.deepEqual(killed.flat(), []);
   });
+
+test("Workers with a long grace period do not use it up while RabbitMQ refuses them", async () => {
+  const workers = { heat: "heat-engine-0", masakari: "masakari-engine-0", blazar: "blazar-manager-0" };
+  const forEachVhost = async (command, ...words) => {
+    const exec = ["exec", "-n", namespace, "queue-server-0", "-c", "rabbitmq", "--", "rabbitmqctl", command];
+    for (const vhost of Object.keys(workers)) await kubectl(...exec, `--vhost=${vhost}`, ...words);
+  };
+  try {
+    await forEachVhost("set_vhost_limits", '{"max-connections": 0}');
+    await forEachVhost("close_all_connections", "test");
+    // -1 keeps the pod's own grace period.
+    const killed = await Promise.all(Object.values(workers).map((name) => stop({ metadata: { name } }, -1)));
+    assert.deepEqual(killed.flat(), []);
+  } finally {
+    await forEachVhost("clear_vhost_limits");
+  }
+  // Blazar does not retry a refused connection, and its startup probe would take five minutes to restart it.
+  await kubectl("delete", "pod", "-n", namespace, workers.blazar, "--grace-period=1", "--ignore-not-found");
+  for (const service of Object.keys(workers))
+    await eventually(`${service} is ready`, 290, async () => (await podsOf(service)).every(isReady));
+});
 
 test("The queues that the stopped processes left behind expire", async () => {
   await eventually("every RPC queue has a consumer or an expiry", 120, async () => {

@@ -38,7 +38,7 @@ livenessProbe:
   failureThreshold: 3
 {{- end }}
 {{- end }}
-{{- if .port }}
+{{- if or .port .leave }}
 lifecycle:
   preStop:
     # Until the endpoint is gone from every node and gateway, new requests still come.

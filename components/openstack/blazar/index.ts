@@ -30,9 +30,6 @@ const file = "blazar.conf";
 
 const launcher = [`${PROGRAMS}/blazar_manager.py`];
 
-/** The end of a lease waits up to ten minutes for the deletion of its instances. */
-const shutdownSeconds = 660;
-
 export function blazar({
   region,
   keystone,
@@ -67,7 +64,8 @@ export function blazar({
         ...consumer([python, ...launcher, `${PROGRAMS}/internal_keystone.py`, "blazar.cmd.manager"], {
           enforces: "all",
           env: [password, { name: environmentName("DEFAULT", "host"), field: "metadata.name" }],
-          gracePeriod: shutdownSeconds + 15,
+          // The end of a lease waits up to ten minutes for the deletion of its instances.
+          shutdownSeconds: 660,
         }),
         scales: false,
       },
@@ -96,7 +94,6 @@ export function blazar({
     config: config("blazar", {
       [file]: {
         DEFAULT: {
-          graceful_shutdown_timeout: shutdownSeconds,
           os_auth_protocol: protocol.slice(0, -1),
           os_auth_host: hostname,
           os_auth_port: port,

@@ -80,9 +80,6 @@ const ec2TokensAt = (keystoneUrl: string) => ({
   env: [{ name: environmentName("ec2authtoken", "endpoint_override"), value: keystoneUrl }],
 });
 
-/** No engine resumes a resource that a stopped one was waiting for, so its stack would stay in progress. */
-const shutdownSeconds = 600;
-
 export function heat({
   release,
   region,
@@ -137,7 +134,8 @@ export function heat({
         enforces: "all",
         replicaReads: { heat: "all" },
         caBundle: true,
-        gracePeriod: shutdownSeconds + 15,
+        // No engine resumes a resource that a stopped one was waiting for, so its stack would stay in progress.
+        shutdownSeconds: 600,
         env: [
           { name: "OS_DEFAULT__AUTH_ENCRYPTION_KEY", secret: encryption.secret, key: encryption.key },
           { name: "OS_DEFAULT__STACK_DOMAIN_ADMIN_PASSWORD", secret: "heat-domain-admin", key: "password" },
@@ -171,7 +169,6 @@ export function heat({
       "heat.conf": {
         DEFAULT: {
           num_engine_workers: workers,
-          graceful_shutdown_timeout: shutdownSeconds,
           region_name_for_services: region,
           stack_user_domain_name: domain,
           stack_domain_admin: domainAdmin,

@@ -72,7 +72,7 @@ export function masakari({
       },
       engine: consumer([...launcher, `${environment}/bin/masakari-engine`], {
         env,
-        gracePeriod: recoverySeconds + 15,
+        shutdownSeconds: recoverySeconds,
       }),
       // Masakari's own, which asks Kubernetes, came with 2025.2.
       hostmonitor: {
@@ -109,7 +109,6 @@ export function masakari({
           os_project_domain_name: serviceDomain,
           // Seconds until Nova sees that a node is down: it does before the monitor says so.
           wait_period_after_service_update: 5,
-          graceful_shutdown_timeout: recoverySeconds,
           // Until the recovery of a killed engine expires, by default after a day, no host of its segment can be changed.
           notifications_expired_interval: 2 * recoverySeconds,
         },

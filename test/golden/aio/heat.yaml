@@ -234,7 +234,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-cd21093ad7bf
+                  name: heat-conf-70155b2353f2
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -482,7 +482,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-cd21093ad7bf
+                  name: heat-conf-70155b2353f2
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
@@ -576,10 +576,19 @@ spec:
                 secretKeyRef:
                   key: password
                   name: heat-domain-admin
+            - name: OS_DEFAULT__GRACEFUL_SHUTDOWN_TIMEOUT
+              value: "600"
             - name: REQUESTS_CA_BUNDLE
               value: /etc/trust-bundle/ca.crt
           image: genestack.local/openstack:2024.1
           imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - /var/lib/openstack/bin/python
+                  - /programs/stop_disconnected.py
+                  - "5672"
           livenessProbe:
             exec:
               command:
@@ -703,6 +712,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: heat-domain-admin
+            - name: OS_DEFAULT__GRACEFUL_SHUTDOWN_TIMEOUT
+              value: "600"
             - name: REQUESTS_CA_BUNDLE
               value: /etc/trust-bundle/ca.crt
           image: genestack.local/openstack:2024.1
@@ -773,14 +784,14 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-cd21093ad7bf
+                  name: heat-conf-70155b2353f2
               - configMap:
                   name: heat-policy-yaml-39d75b590d1b
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: heat-connected-py-3b29902a4fbc
+                  name: heat-engine-programs-9e5ccaab7d86
         - emptyDir: {}
           name: state
         - emptyDir:
@@ -1078,7 +1089,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-cd21093ad7bf
+                      name: heat-conf-70155b2353f2
             - emptyDir: {}
               name: state
   schedule: 20 1 * * *
@@ -1285,7 +1296,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-cd21093ad7bf
+                      name: heat-conf-70155b2353f2
             - emptyDir: {}
               name: state
   schedule: 15 * * * *
@@ -2210,14 +2221,13 @@ metadata:
   name: heat-cfn-programs-83cb1c830735
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-cd21093ad7bf
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-70155b2353f2
 apiVersion: v1
 data:
   heat.conf: |
     [DEFAULT]
     use_stderr = true
     num_engine_workers = 1
-    graceful_shutdown_timeout = 600
     region_name_for_services = RegionOne
     stack_user_domain_name = heat
     stack_domain_admin = heat_domain_admin
@@ -2301,97 +2311,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-conf-cd21093ad7bf
-  namespace: openstack
----
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-connected-py-3b29902a4fbc
-apiVersion: v1
-data:
-  connected.py: |
-    """Tells whether the processes of this container are connected to a server, from what the kernel knows.
-
-    A process that takes its work from a queue has no port to ask. Nothing is asked of it, nor of the server, when all is well.
-
-    Usage: connected.py ready HOST PORT   succeeds while there is a connection to the port
-           connected.py alive HOST PORT   fails while there is none although the server answers: a restart would help then,
-                                          and not while the server is away
-    """
-
-    import os
-    import socket
-    import sys
-
-    ESTABLISHED = "01"
-
-
-    def sockets_to(port):
-        """Inodes of the established connections to a port of any address, in this network namespace."""
-        for table in ("/proc/net/tcp", "/proc/net/tcp6"):
-            try:
-                with open(table) as lines:
-                    next(lines)
-                    for line in lines:
-                        _, _, remote, state, *_, inode = line.split()[:10]
-                        if state == ESTABLISHED and int(remote.split(":")[1], 16) == port:
-                            yield inode
-            except FileNotFoundError:
-                # A kernel without IPv6.
-                continue
-
-
-    def own_sockets():
-        """Inodes of the sockets of this container's processes, where it shares the node's processes or not."""
-        mine = group_of("self")
-        for process in filter(str.isdigit, os.listdir("/proc")):
-            try:
-                if group_of(process) != mine:
-                    continue
-                for descriptor in os.listdir(f"/proc/{process}/fd"):
-                    target = os.readlink(f"/proc/{process}/fd/{descriptor}")
-                    if target.startswith("socket:["):
-                        yield target[len("socket:[") : -1]
-            except (FileNotFoundError, PermissionError, ProcessLookupError):
-                # It has ended meanwhile, or is another user's.
-                continue
-
-
-    def group_of(process):
-        with open(f"/proc/{process}/cgroup") as file:
-            return file.read()
-
-
-    def connected(port):
-        return not set(sockets_to(port)).isdisjoint(own_sockets())
-
-
-    def answers(host, port):
-        try:
-            socket.create_connection((host, port), timeout=5).close()
-            return True
-        except OSError:
-            return False
-
-
-    def main(question, host, port):
-        port = int(port)
-        if connected(port):
-            return
-        if question == "ready" or answers(host, port):
-            sys.exit(f"no connection to {host}:{port}")
-
-
-    if __name__ == "__main__":
-        main(*sys.argv[1:])
-immutable: true
-kind: ConfigMap
-metadata:
-  labels:
-    app.kubernetes.io/component: configuration
-    app.kubernetes.io/instance: heat
-    app.kubernetes.io/managed-by: pulumi
-    app.kubernetes.io/name: heat
-    app.kubernetes.io/part-of: genestack
-  name: heat-connected-py-3b29902a4fbc
+  name: heat-conf-70155b2353f2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-encryption-programs-f1d052aadaeb
@@ -2565,6 +2485,128 @@ metadata:
   name: heat-encryption-programs-f1d052aadaeb
   namespace: openstack
 ---
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-engine-programs-9e5ccaab7d86
+apiVersion: v1
+data:
+  connected.py: |
+    """Tells whether the processes of this container are connected to a server, from what the kernel knows.
+
+    A process that takes its work from a queue has no port to ask. Nothing is asked of it, nor of the server, when all is well.
+
+    Usage: connected.py ready HOST PORT   succeeds while there is a connection to the port
+           connected.py alive HOST PORT   fails while there is none although the server answers: a restart would help then,
+                                          and not while the server is away
+    """
+
+    import os
+    import socket
+    import sys
+
+    ESTABLISHED = "01"
+
+
+    def sockets_to(port):
+        """Inodes of the established connections to a port of any address, in this network namespace."""
+        for table in ("/proc/net/tcp", "/proc/net/tcp6"):
+            try:
+                with open(table) as lines:
+                    next(lines)
+                    for line in lines:
+                        _, _, remote, state, *_, inode = line.split()[:10]
+                        if state == ESTABLISHED and int(remote.split(":")[1], 16) == port:
+                            yield inode
+            except FileNotFoundError:
+                # A kernel without IPv6.
+                continue
+
+
+    def own_sockets():
+        """Inodes of the sockets of this container's processes, where it shares the node's processes or not."""
+        mine = group_of("self")
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            try:
+                if group_of(process) != mine:
+                    continue
+                for descriptor in os.listdir(f"/proc/{process}/fd"):
+                    target = os.readlink(f"/proc/{process}/fd/{descriptor}")
+                    if target.startswith("socket:["):
+                        yield target[len("socket:[") : -1]
+            except (FileNotFoundError, PermissionError, ProcessLookupError):
+                # It has ended meanwhile, or is another user's.
+                continue
+
+
+    def group_of(process):
+        with open(f"/proc/{process}/cgroup") as file:
+            return file.read()
+
+
+    def connected(port):
+        return not set(sockets_to(port)).isdisjoint(own_sockets())
+
+
+    def answers(host, port):
+        try:
+            socket.create_connection((host, port), timeout=5).close()
+            return True
+        except OSError:
+            return False
+
+
+    def main(question, host, port):
+        port = int(port)
+        if connected(port):
+            return
+        if question == "ready" or answers(host, port):
+            sys.exit(f"no connection to {host}:{port}")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+  stop_disconnected.py: |
+    """A preStop hook that ends a worker that has had no connection to RabbitMQ for a minute.
+
+    oslo.messaging cannot stop while it is connecting, so the worker would use up its whole grace period.
+
+    Usage: stop_disconnected.py PORT
+    """
+
+    import contextlib
+    import os
+    import signal
+    import sys
+    import time
+
+    from connected import connected, group_of
+
+
+    def main(port: str) -> None:
+        for _ in range(60):
+            if connected(int(port)):
+                return
+            time.sleep(1)
+        # oslo.service exits at once on SIGINT. PID 1 is not the worker if the pod shares a process namespace.
+        own = group_of("self")
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            with contextlib.suppress(OSError):
+                if int(process) != os.getpid() and group_of(process) == own:
+                    os.kill(int(process), signal.SIGINT)
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-engine-programs-9e5ccaab7d86
+  namespace: openstack
+---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-job-config
 apiVersion: v1
 data:
@@ -2572,7 +2614,6 @@ data:
     [DEFAULT]
     use_stderr = true
     num_engine_workers = 1
-    graceful_shutdown_timeout = 600
     region_name_for_services = RegionOne
     stack_user_domain_name = heat
     stack_domain_admin = heat_domain_admin

@@ -246,7 +246,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-conf-14f0c74965a8
+                  name: blazar-conf-2663d78b5cb5
         - name: programs
           projected:
             sources:
@@ -334,8 +334,17 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: OS_DEFAULT__GRACEFUL_SHUTDOWN_TIMEOUT
+              value: "660"
           image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
           imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - /var/lib/openstack/bin/python
+                  - /programs/stop_disconnected.py
+                  - "5672"
           livenessProbe:
             exec:
               command:
@@ -434,12 +443,12 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-conf-14f0c74965a8
+                  name: blazar-conf-2663d78b5cb5
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: blazar-manager-programs-9f951a592d61
+                  name: blazar-manager-programs-5fa83da9d473
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -1364,13 +1373,12 @@ metadata:
   name: blazar-api-programs-43dd5912529e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-conf-14f0c74965a8
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-conf-2663d78b5cb5
 apiVersion: v1
 data:
   blazar.conf: |
     [DEFAULT]
     use_stderr = true
-    graceful_shutdown_timeout = 660
     os_auth_protocol = http
     os_auth_host = keystone-api.openstack.svc
     os_auth_port = 5000
@@ -1436,7 +1444,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-conf-14f0c74965a8
+  name: blazar-conf-2663d78b5cb5
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-job-config
@@ -1445,7 +1453,6 @@ data:
   blazar.conf: |
     [DEFAULT]
     use_stderr = true
-    graceful_shutdown_timeout = 660
     os_auth_protocol = http
     os_auth_host = keystone-api.openstack.svc
     os_auth_port = 5000
@@ -1513,7 +1520,7 @@ metadata:
   name: blazar-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-manager-programs-9f951a592d61
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-manager-programs-5fa83da9d473
 apiVersion: v1
 data:
   blazar_manager.py: |
@@ -1527,7 +1534,6 @@ data:
     import runpy
     import sys
 
-    # Before anything else: it makes threads green.
     import blazar.cmd.manager
 
     Manager = blazar.cmd.manager.manager_service.ManagerService
@@ -1667,6 +1673,38 @@ data:
         program = importlib.import_module(sys.argv.pop(1))
         use()
         program.main()
+  stop_disconnected.py: |
+    """A preStop hook that ends a worker that has had no connection to RabbitMQ for a minute.
+
+    oslo.messaging cannot stop while it is connecting, so the worker would use up its whole grace period.
+
+    Usage: stop_disconnected.py PORT
+    """
+
+    import contextlib
+    import os
+    import signal
+    import sys
+    import time
+
+    from connected import connected, group_of
+
+
+    def main(port: str) -> None:
+        for _ in range(60):
+            if connected(int(port)):
+                return
+            time.sleep(1)
+        # oslo.service exits at once on SIGINT. PID 1 is not the worker if the pod shares a process namespace.
+        own = group_of("self")
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            with contextlib.suppress(OSError):
+                if int(process) != os.getpid() and group_of(process) == own:
+                    os.kill(int(process), signal.SIGINT)
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1676,7 +1714,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-manager-programs-9f951a592d61
+  name: blazar-manager-programs-5fa83da9d473
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-pool-programs-906465e31596

@@ -454,7 +454,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-conf-965d3ce9833f
+                  name: masakari-conf-7872350e7a34
               - configMap:
                   name: masakari-masakarimonitors-conf-870a4d806638
               - configMap:
@@ -637,7 +637,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-conf-965d3ce9833f
+                  name: masakari-conf-7872350e7a34
               - configMap:
                   name: masakari-masakarimonitors-conf-870a4d806638
         - name: programs
@@ -722,8 +722,17 @@ spec:
                 secretKeyRef:
                   key: password
                   name: masakari-keystone
+            - name: OS_DEFAULT__GRACEFUL_SHUTDOWN_TIMEOUT
+              value: "1800"
           image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
           imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - /var/lib/openstack/bin/python
+                  - /programs/stop_disconnected.py
+                  - "5672"
           livenessProbe:
             exec:
               command:
@@ -822,14 +831,14 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-conf-965d3ce9833f
+                  name: masakari-conf-7872350e7a34
               - configMap:
                   name: masakari-masakarimonitors-conf-870a4d806638
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: masakari-engine-programs-3284745a1126
+                  name: masakari-engine-programs-b6404d53cc7e
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -1069,7 +1078,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: masakari-conf-965d3ce9833f
+                      name: masakari-conf-7872350e7a34
                   - configMap:
                       name: masakari-masakarimonitors-conf-870a4d806638
             - emptyDir: {}
@@ -1652,7 +1661,7 @@ metadata:
   name: masakari-api-programs-0ad1174fd44d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-965d3ce9833f
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-7872350e7a34
 apiVersion: v1
 data:
   masakari.conf: |
@@ -1666,7 +1675,6 @@ data:
     os_user_domain_name = service
     os_project_domain_name = service
     wait_period_after_service_update = 5
-    graceful_shutdown_timeout = 1800
     notifications_expired_interval = 3600
 
     [database]
@@ -1722,10 +1730,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-conf-965d3ce9833f
+  name: masakari-conf-7872350e7a34
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-engine-programs-3284745a1126
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-engine-programs-b6404d53cc7e
 apiVersion: v1
 data:
   connected.py: |
@@ -1834,6 +1842,38 @@ data:
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
+  stop_disconnected.py: |
+    """A preStop hook that ends a worker that has had no connection to RabbitMQ for a minute.
+
+    oslo.messaging cannot stop while it is connecting, so the worker would use up its whole grace period.
+
+    Usage: stop_disconnected.py PORT
+    """
+
+    import contextlib
+    import os
+    import signal
+    import sys
+    import time
+
+    from connected import connected, group_of
+
+
+    def main(port: str) -> None:
+        for _ in range(60):
+            if connected(int(port)):
+                return
+            time.sleep(1)
+        # oslo.service exits at once on SIGINT. PID 1 is not the worker if the pod shares a process namespace.
+        own = group_of("self")
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            with contextlib.suppress(OSError):
+                if int(process) != os.getpid() and group_of(process) == own:
+                    os.kill(int(process), signal.SIGINT)
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1843,7 +1883,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-engine-programs-3284745a1126
+  name: masakari-engine-programs-b6404d53cc7e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-1187c746fcf0
@@ -2104,7 +2144,6 @@ data:
     os_user_domain_name = service
     os_project_domain_name = service
     wait_period_after_service_update = 5
-    graceful_shutdown_timeout = 1800
     notifications_expired_interval = 3600
 
     [database]

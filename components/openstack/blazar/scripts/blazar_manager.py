@@ -8,7 +8,6 @@ Usage: blazar_manager.py PROGRAM ARGUMENT...
 import runpy
 import sys
 
-# Before anything else: it makes threads green.
 import blazar.cmd.manager
 
 Manager = blazar.cmd.manager.manager_service.ManagerService
