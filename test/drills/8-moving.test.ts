@@ -10,7 +10,7 @@ import { prepareFirstServer } from "../../local/first-server";
 import { onNode } from "../../local/node/namespaces";
 import { clusterNodes } from "../../local/node/node";
 import { stackSettings } from "../../local/stack";
-import { eventually, kubectl, labelComputeNodes, make, openstack } from "../support/cloud";
+import { eventually, kubectl, labelComputeNodes, make, openstack, pulumi } from "../support/cloud";
 import { blockWith, follow } from "../support/manual";
 import { genestack, takeBackup } from "../support/operator";
 
@@ -90,6 +90,18 @@ test("A server that runs moves with its memory and its disk", async (context) =>
   assert.notEqual(await hostOf("moved"), from);
   assert.equal(await on("moved", "cat /proc/sys/kernel/random/boot_id"), before);
   assert.match(await on("moved", "cat /run/kept /root/kept"), /^in memory\non disk/);
+});
+
+test("The preview refuses another datapath or disk backend on the instance's node", async () => {
+  const libvirt = { images_type: "lvm", images_volume_group: "fast" };
+  const { code, stdout } = await pulumi(["preview"], {
+    "genestack:neutron": { datapath: "system" },
+    "genestack:nova": { config: { "nova.conf": { libvirt } } },
+  });
+  assert.notEqual(code, 0);
+  const where = "on nodes with instances \\(1\\): genestack-\\d$";
+  assert.match(stdout, new RegExp(`datapath from userspace to system ${where}`, "m"));
+  assert.match(stdout, new RegExp(`disk backend from files to the volume group fast ${where}`, "m"));
 });
 
 test("A server gets another size on another node, with its disk", async () => {
