@@ -119,3 +119,27 @@ with db.session_for_read() as session:
     print(json.dumps(sorted(f"{row.tenant_id}{row.begin.hour}" for row in session.query(model))))`;
     assert.deepEqual(await evaluate(release, script), ["a1", "a1", "a2", "a2", "b2", "b2"]);
   });
+
+for (const release of catalogue.service("magnum")!.releases)
+  test(`${release}: Magnum's template list and statistics return their database connection`, async () => {
+    const script = `
+import gc, tempfile, sqlalchemy
+import magnum_api
+from magnum.db.sqlalchemy import api, models
+from oslo_config import cfg
+from oslo_db.sqlalchemy import enginefacade
+file = tempfile.NamedTemporaryFile()
+cfg.CONF([])
+cfg.CONF.set_override("connection", f"sqlite:///{file.name}", "database")
+engine = enginefacade.writer.get_engine()
+models.Base.metadata.create_all(engine)
+magnum_api.keep_sessions_open()
+held = []
+sqlalchemy.event.listen(engine, "checkout", lambda *_: held.append(1))
+sqlalchemy.event.listen(engine, "checkin", lambda *_: held.pop())
+gc.disable()
+context = MagicMock(is_admin=True, all_tenants=True)
+results = [api.Connection().get_cluster_template_list(context), api.Connection().get_cluster_stats(context)]
+print(json.dumps([results, len(held)]))`;
+    assert.deepEqual(await evaluate(release, script), [[[], [0, 0]], 0]);
+  });

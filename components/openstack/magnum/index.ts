@@ -76,8 +76,8 @@ export function magnum({
       api: wsgi("internal_keystone:application", {
         port: endpoints.api.port,
         health: "/healthcheck",
-        env: [...trustee, { name: "APPLICATION", value: "magnum.api.app:build_wsgi_app" }],
-        volumes: { programs: programs("internal_keystone.py") },
+        env: [...trustee, { name: "APPLICATION", value: "magnum_api:build_wsgi_app" }],
+        volumes: { programs: programs("internal_keystone.py", "magnum_api.py") },
       }),
       conductor: consumer(pythonCommand("magnum_conductor.py"), {
         env: [

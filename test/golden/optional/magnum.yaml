@@ -96,7 +96,7 @@ spec:
                   key: password
                   name: magnum-domain-admin
             - name: APPLICATION
-              value: magnum.api.app:build_wsgi_app
+              value: magnum_api:build_wsgi_app
           image: ghcr.io/rackerlabs/genestack-images/magnum:2024.1-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -255,7 +255,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-api-programs-43dd5912529e
+                  name: magnum-api-programs-02f57811340b
         - emptyDir: {}
           name: state
 ---
@@ -877,7 +877,7 @@ spec:
               - configMap:
                   name: magnum-register-programs-e7ef9cc62d79
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-43dd5912529e
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-02f57811340b
 apiVersion: v1
 data:
   auth_middleware.py: |
@@ -966,6 +966,38 @@ data:
         program = importlib.import_module(sys.argv.pop(1))
         use()
         program.main()
+  magnum_api.py: |
+    """Magnum's API, for uwsgi.
+
+    The list of cluster templates and the statistics run their query in a session that has ended. Each keeps a database connection
+    until Python collects garbage, and after two of them all requests wait for one.
+    """
+
+    from collections.abc import Callable
+    from typing import Any
+
+    from magnum.api import app
+
+
+    def keep_sessions_open() -> None:
+        # It needs the options that the application has loaded.
+        from magnum.db.sqlalchemy import api
+
+        def in_session(method: Callable) -> Callable:
+            def wrapped(*args: Any, **options: Any) -> Any:
+                with api._session_for_read():
+                    return method(*args, **options)
+
+            return wrapped
+
+        for name in "get_cluster_template_list", "get_cluster_stats":
+            setattr(api.Connection, name, in_session(getattr(api.Connection, name)))
+
+
+    def build_wsgi_app() -> Any:
+        application = app.build_wsgi_app()
+        keep_sessions_open()
+        return application
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -1120,7 +1152,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-api-programs-43dd5912529e
+  name: magnum-api-programs-02f57811340b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conductor-programs-e3d3a5023ce4
