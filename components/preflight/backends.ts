@@ -45,7 +45,7 @@ export async function backendFindings(
     what: `the update removes or replaces ${service}'s ${facts.noun} ${name}, ${content}`,
     remedy:
       `keep it (see genestack:${service}.${facts.setting}), or move or delete its ${facts.resources} first. ` +
-      `To abandon them, until you remove the annotation: kubectl annotate --overwrite -n openstack ${target} ${ABANDON}=${names}`,
+      `To abandon them, run this, and remove the annotation after the update: kubectl annotate --overwrite -n openstack ${target} ${ABANDON}=${names}`,
     blocks: "every update",
   }));
 }
