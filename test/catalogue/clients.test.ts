@@ -120,26 +120,43 @@ with db.session_for_read() as session:
     assert.deepEqual(await evaluate(release, script), ["a1", "a1", "a2", "a2", "b2", "b2"]);
   });
 
-for (const release of catalogue.service("magnum")!.releases)
-  test(`${release}: Magnum's template list and statistics return their database connection`, async () => {
-    const script = `
+/** Creates an empty database with the tables of `model`. `held` has an item for each connection that is checked out. */
+const heldConnections = (writer, model) => `
 import gc, tempfile, sqlalchemy
-import magnum_api
-from magnum.db.sqlalchemy import api, models
 from oslo_config import cfg
-from oslo_db.sqlalchemy import enginefacade
 file = tempfile.NamedTemporaryFile()
 cfg.CONF([])
 cfg.CONF.set_override("connection", f"sqlite:///{file.name}", "database")
-engine = enginefacade.writer.get_engine()
-models.Base.metadata.create_all(engine)
-magnum_api.keep_sessions_open()
+engine = ${writer}.get_engine()
+${model}.metadata.create_all(engine)
 held = []
 sqlalchemy.event.listen(engine, "checkout", lambda *_: held.append(1))
 sqlalchemy.event.listen(engine, "checkin", lambda *_: held.pop())
-gc.disable()
+gc.disable()`;
+
+for (const release of catalogue.service("magnum")!.releases)
+  test(`${release}: Magnum's template list and statistics return their database connection`, async () => {
+    const script = `
+import magnum_api
+from magnum.db.sqlalchemy import api, models
+from oslo_db.sqlalchemy import enginefacade
+${heldConnections("enginefacade.writer", "models.Base")}
+magnum_api.keep_sessions_open()
 context = MagicMock(is_admin=True, all_tenants=True)
 results = [api.Connection().get_cluster_template_list(context), api.Connection().get_cluster_stats(context)]
 print(json.dumps([results, len(held)]))`;
     assert.deepEqual(await evaluate(release, script), [[[], [0, 0]], 0]);
+  });
+
+for (const release of catalogue.service("blazar")!.releases)
+  test(`${release}: Blazar's search for floating IPs returns its database connection`, async () => {
+    const script = `
+import blazar_manager
+from blazar.db import api
+from blazar.db.sqlalchemy import facade_wrapper, models
+${heldConnections("facade_wrapper._get_facade().writer", "models.FloatingIP")}
+api.floatingip_create({"floating_network_id": "n", "subnet_id": "s", "floating_ip_address": "192.0.2.1", "reservable": True})
+found = api.reservable_fip_get_all_by_queries([])
+print(json.dumps([[one["floating_ip_address"] for one in found], len(held)]))`;
+    assert.deepEqual(await evaluate(release, script), [["192.0.2.1"], 0]);
   });
