@@ -6,7 +6,8 @@ import { printJson, withLogOnStderr, withProgress } from "../output";
 import { confirm, requireTerminal } from "../update/prompt";
 import { inspect } from "./inspect";
 import { connect, type OpenStack } from "./openstack";
-import { drainPlan, type Plan, type Planner, removePlan, undrainPlan } from "./plans";
+import type { Plan } from "./plan";
+import { drainPlan, type Planner, removePlan, undrainPlan } from "./plans";
 
 interface NodeOptions extends JsonOption {
   dryRun?: boolean;

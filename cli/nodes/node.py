@@ -55,6 +55,7 @@ def main(file: str) -> None:
     actions = {
         "disable": host.disable,
         "migrate": lambda: migrate_all(host, settings["timeout"]),
+        "confirm": lambda: migrate_all(host, settings["timeout"], {"confirm"}),
         "verify": lambda: wait_until_up(host),
         "enable": host.enable,
         "deleteService": host.delete_service,

@@ -2,6 +2,7 @@
 
 import moved_lock
 from cloud_apis import ApiError, Cloud, Json, quote
+from node_groups import affinity_groups, aggregates_of
 from node_keys import needs_owner
 
 # By this reason, `undrain` tells its own work from an operator's or Masakari's.
@@ -22,6 +23,7 @@ FIXES = {
     "VERIFY_RESIZE": "confirm or revert its resize",
 }
 KEYS_SECTION = "docs/node-maintenance.md#encrypted-volumes-and-vtpms"
+AFFINITY_SECTION = "docs/node-maintenance.md#affinity-groups"
 
 
 class Host:
@@ -111,22 +113,37 @@ class Host:
             # Nova leaves stale records of migrations behind.
             if is_moving or server[HOST] == self.name or (instance_id in self.failures and server["status"] == "ERROR"):
                 servers.append(server)
+        groups = self._binding_groups({server["id"] for server in servers if server[HOST] == self.name})
         return [
-            {key: server[key] for key in ("id", "name", "status")} | self._next(server, migrations.get(server["id"]))
+            {key: server[key] for key in ("id", "name", "status")}
+            | {"isOnNode": server[HOST] == self.name}
+            | self._next(server, migrations.get(server["id"]), groups.get(server["id"]))
             for server in servers
         ]
 
-    def _next(self, server: Json, migration: Json | None) -> Json:
+    def _binding_groups(self, own: set[str]) -> dict[str, str]:
+        """Instance ID -> its affinity group, if that has no other node. The scheduler accepts only the group's nodes."""
+        return {
+            member: group["id"]
+            for group in (affinity_groups(self.cloud) if own else [])
+            if own.intersection(group["members"])
+            and not any((self.read_instance(other) or {}).get(HOST) for other in set(group["members"]) - own)
+            for member in group["members"]
+        }
+
+    def _next(self, server: Json, migration: Json | None, group: str | None) -> Json:
         status = server["status"]
         if server["id"] in self.failures:
             return {"blocker": self.failures[server["id"]]}
         # The lock does not stop an administrator.
         if moved_lock.has_moved(server.get("locked_reason")):
-            return {"blocker": f"it has moved since the restored backup; see {moved_lock.SECTION}"}
+            return {"blocker": f"it has moved since the restored backup; see {moved_lock.SECTION}", "hasMoved": True}
+        if status in {"RESIZE", "VERIFY_RESIZE"} and migration and self._is_own(server, migration):
+            return {"step": "confirm"}
         if server[TASK] or status == "BUILD":
             return {"step": "wait"}
-        if status == "VERIFY_RESIZE" and migration and self._is_own(server, migration):
-            return {"step": "confirm"}
+        if group and status in STEPS:
+            return {"blocker": f"affinity group {group} binds it to this node; see {AFFINITY_SECTION}"}
         # Unlike a live migration, it would fail after the instance has left the node, and end in ERROR.
         if STEPS.get(status) == "cold-migrate" and needs_owner(self.cloud, server):
             return {"blocker": f"its keys are in project {server['tenant_id']}; see {KEYS_SECTION}"}
@@ -150,12 +167,14 @@ class Host:
         return {
             "service": service and {
                 "isUp": is_up(service),
+                "isEnabled": service["status"] == "enabled",
                 "disabledByOthers": (service["disabled_reason"] or "no reason given") if is_foreign else None,
             },
             "agents": [agent["binary"] for agent in self._own(agents)],
             "instances": instances,
             "staleMigrations": self._stale_migrations(instances),
             "softDeleted": self._soft_deleted() if service else [],
+            "aggregates": aggregates_of(self.cloud, self.name) if service else [],
             "hasOtherHypervisor": any(one.get("status") == "enabled" and one["host"] != IRONIC_HOST for one in others),
             "hasOtherGateway": any(record.get("agent_type") == "OVN Controller Gateway agent" for record in others),
         }

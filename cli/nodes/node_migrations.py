@@ -1,6 +1,7 @@
 """Migrates a node's instances, one at a time, as nova-compute does by default. All state is in Nova."""
 
 import time
+from collections.abc import Container
 
 from cloud_apis import ApiError, Json
 from node_host import HOST, TASK, Host
@@ -18,9 +19,9 @@ class MigrationError(Exception):
     pass
 
 
-def migrate_all(host: Host, timeout: int) -> None:
-    """Repeats until no instance has a step left. A failure blocks only its own instance."""
-    while pending := [instance for instance in host.instances() if "step" in instance]:
+def migrate_all(host: Host, timeout: int, steps: Container[str] = (*REQUESTS, "wait")) -> None:
+    """Repeats until no instance has one of the steps left. A failure blocks only its own instance."""
+    while pending := [instance for instance in host.instances() if instance.get("step") in steps]:
         for instance in sorted(pending, key=lambda one: one["step"] == "wait"):
             print(f"  {instance['step']} {instance['id']}", flush=True)
             try:
@@ -35,11 +36,9 @@ def run_step(host: Host, instance: Json, timeout: int) -> None:
     # Its owner may have acted since it was listed. Cold migration would restart an instance that runs by now.
     if not server or server["status"] != instance["status"]:
         return
-    if step == "wait":
-        settle(host, instance, timeout)
-        return
-    # Nova refuses during a task, such as a snapshot. The next pass waits for it.
-    if server[TASK]:
+    # Nova refuses during a task, such as a snapshot. The next pass continues after it.
+    if step == "wait" or server[TASK]:
+        settle(host, instance | {"step": "wait"}, timeout)
         return
     # A resize or an operator has moved it since it was listed.
     if step != "confirm" and server[HOST] != host.name:

@@ -9,6 +9,10 @@ export interface Instance {
   id: string;
   name: string;
   status: string;
+  /** False if only an unfinished migration ties it to the node. */
+  isOnNode: boolean;
+  /** It runs elsewhere than a restored backup says. */
+  hasMoved?: true;
   step?: "live-migrate" | "cold-migrate" | "confirm" | "wait";
   blocker?: string;
 }
@@ -16,17 +20,18 @@ export interface Instance {
 /** A node as Nova and Neutron see it: node_host.py. */
 export interface Host {
   /** Its nova-compute. */
-  service: { isUp: boolean; disabledByOthers: string | null } | null;
+  service: { isUp: boolean; isEnabled: boolean; disabledByOthers: string | null } | null;
   agents: string[];
   instances: Instance[];
   staleMigrations: { id: string; instance: string; status: string }[];
   /** IDs of the instances that wait for `reclaim_instance_interval`. */
   softDeleted: string[];
+  aggregates: { name: string; isBlazars: boolean }[];
   hasOtherHypervisor: boolean;
   hasOtherGateway: boolean;
 }
 
-type Action = "disable" | "migrate" | "verify" | "enable" | "deleteService" | "deleteAgents";
+type Action = "disable" | "migrate" | "confirm" | "verify" | "enable" | "deleteService" | "deleteAgents";
 
 /** Runs the actions in a pod, and returns the state after them. */
 export type OpenStack = (...actions: Action[]) => Promise<Host>;
@@ -43,7 +48,13 @@ export async function connect(node: string, timeout: number): Promise<OpenStack>
       image,
       placement,
       scripts: {
-        ...readScripts(__dirname, ["node.py", "node_host.py", "node_keys.py", "node_migrations.py"]),
+        ...readScripts(__dirname, [
+          "node.py",
+          "node_host.py",
+          "node_groups.py",
+          "node_keys.py",
+          "node_migrations.py",
+        ]),
         "moved_lock.py": programText("moved_lock.py"),
       },
       input: { authUrl, cas, node, timeout, actions },

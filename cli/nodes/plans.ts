@@ -2,22 +2,10 @@ import { UserError } from "../../lib/error";
 import { kubectl } from "../kubectl";
 import { moveGateways, restoreGateway } from "./gateways";
 import type { NodeState } from "./inspect";
+import { confirmationPlan, instancePlan, requireEmpty } from "./instances";
 import { agentPods, replacePod, waitFor, waitUntilReady } from "./kubernetes";
-import type { Host, Instance, OpenStack } from "./openstack";
-
-interface Step {
-  title: string;
-  details?: string[];
-  run: () => Promise<unknown>;
-}
-
-export interface Plan {
-  steps: Step[];
-  /** With any of these, nothing is changed. */
-  blockers: string[];
-  /** What the steps do not move, or affect outside the cloud. */
-  warnings: string[];
-}
+import type { Host, OpenStack } from "./openstack";
+import { join, type Plan, type Step } from "./plan";
 
 export type Planner = (node: NodeState, openstack: OpenStack) => Plan;
 
@@ -26,7 +14,7 @@ export const drainPlan: Planner = (node, openstack) =>
     steps: [
       {
         title: `Verify that the node is empty${node.isReady ? ", and that its agents are up" : ""}`,
-        run: async () => requireEmpty(node, await (node.isReady ? verify(node, openstack) : openstack())),
+        run: () => requireDrained(node, openstack),
       },
     ],
   });
@@ -45,11 +33,8 @@ export const undrainPlan: Planner = (node, openstack) => {
         : "Enable nova-compute",
       run: () => openstack("enable"),
     });
-  return {
-    steps,
-    blockers: node.isReady ? [] : [`the node is not ready; see \`kubectl describe node ${name}\``],
-    warnings: [],
-  };
+  const blockers = node.isReady ? [] : [`the node is not ready; see \`kubectl describe node ${name}\``];
+  return join({ steps, blockers }, confirmationPlan(node, openstack));
 };
 
 export const removePlan: Planner = (node, openstack) => {
@@ -81,7 +66,7 @@ export const removePlan: Planner = (node, openstack) => {
   if (node.service)
     blockers.push(...node.staleMigrations.map(describeStale), ...node.softDeleted.map(describeSoftDeleted));
   const network = networkStays ? { warnings: [staysNetworkNode] } : gatewayPlan(node);
-  return join(instancePlan(node, openstack), network, volumePlan(node), {
+  return join(instancePlan(node, openstack), network, volumePlan(node), aggregatePlan(node), {
     steps,
     blockers,
     warnings: siteDaemonSets.map(
@@ -100,34 +85,6 @@ const staysNetworkNode =
   "the node keeps its gateways and Neutron agents, because the labels that select it must stay; " +
   "before you power it off, drain it, delete its Node, and run this command again";
 
-const join = (...plans: Partial<Plan>[]): Plan => ({
-  steps: plans.flatMap(({ steps = [] }) => steps),
-  blockers: plans.flatMap(({ blockers = [] }) => blockers),
-  warnings: plans.flatMap(({ warnings = [] }) => warnings),
-});
-
-/** Users choose the names, so they are quoted and their control characters escaped. */
-const describe = ({ id, name, status, step, blocker }: Instance): string =>
-  `instance ${id} ${JSON.stringify(name)} (${status}): ${blocker ?? step}`;
-
-function instancePlan(node: NodeState, openstack: OpenStack): Partial<Plan> {
-  if (!node.service && node.instances.length === 0) return {};
-  const blocker = blockerOfAll(node);
-  const instances = node.instances.map((instance) => (blocker ? { ...instance, blocker } : instance));
-  const step = {
-    title: "Disable nova-compute, and migrate the instances",
-    details: instances.filter((instance) => !instance.blocker).map(describe),
-    run: async () => requireEmpty(node, await openstack("disable", "migrate")),
-  };
-  return { steps: [step], blockers: instances.filter((instance) => instance.blocker).map(describe) };
-}
-
-function blockerOfAll({ service, hasOtherHypervisor }: Host): string | undefined {
-  if (!service?.isUp)
-    return "its nova-compute is down; bring it back, or power the node off and evacuate the instance";
-  return hasOtherHypervisor ? undefined : "no other compute node is up and enabled";
-}
-
 function gatewayPlan({ name, gatewayPorts, hasOtherGateway }: NodeState): Partial<Plan> {
   if (!gatewayPorts) return {};
   const details = gatewayPorts.map((port) => `gateway port ${port}`);
@@ -145,6 +102,20 @@ const volumePlan = ({ lvmBackends }: NodeState): Partial<Plan> => ({
   ),
 });
 
+/** Nova takes a deleted service's host out of its aggregates. Blazar would still offer it, and could not delete it. */
+function aggregatePlan({ name, aggregates }: NodeState): Partial<Plan> {
+  const blazar = `Blazar manages the node; drain it, delete its leases, and run \`openstack reservation host delete ${name}\``;
+  return {
+    blockers: aggregates.some(({ isBlazars }) => isBlazars) ? [blazar] : [],
+    warnings: aggregates
+      .filter(({ isBlazars }) => !isBlazars)
+      .map(
+        (one) =>
+          `the node leaves the aggregate ${JSON.stringify(one.name)}, and does not rejoin it if you add it again`,
+      ),
+  };
+}
+
 function podPlan(node: NodeState, openstack: OpenStack): Partial<Plan> {
   const details = node.outdatedPods.map(({ metadata }) => metadata.name);
   const run = async (): Promise<void> => {
@@ -160,12 +131,12 @@ async function verify({ name }: NodeState, openstack: OpenStack): Promise<Host> 
   return openstack("verify");
 }
 
-function requireEmpty({ name }: NodeState, { instances }: Host): void {
-  if (instances.length === 0) return;
-  throw new UserError(
-    [`${name} is not drained, and stays disabled:`, ...instances.map(describe)].join("\n  "),
-    {
-      remedy: `resolve these and run the command again, or run \`genestack node undrain ${name}\``,
-    },
-  );
+async function requireDrained(node: NodeState, openstack: OpenStack): Promise<void> {
+  const host = await (node.isReady ? verify(node, openstack) : openstack());
+  // An undrain does not wait for the lock.
+  if (host.service?.isEnabled)
+    throw new UserError(`${node.name} was enabled again during the drain`, {
+      remedy: "find out who needs the node, and then run the command again",
+    });
+  requireEmpty(node, host);
 }

@@ -72,3 +72,15 @@ test("A soft-deleted instance is found, although Nova does not list it on the no
   assert.ok(instances.every(({ id }) => id !== instance.id));
   assert.deepEqual(softDeleted, [instance.id]);
 });
+
+test("The only member of an affinity group is not migrated", async (context) => {
+  const { server_group } = await owner("compute", "POST /os-server-groups", {
+    server_group: { name: "together", policy: "affinity" },
+  });
+  context.after(() => owner("compute", `DELETE /os-server-groups/${server_group.id}`));
+  // No API adds an existing instance to a group.
+  await sql(`INSERT INTO nova_api.instance_group_member (instance_uuid, group_id)
+    SELECT '${instance.id}', id FROM nova_api.instance_groups WHERE uuid = '${server_group.id}'`);
+
+  assert.match((await readInstance())!.blocker!, new RegExp(`^affinity group ${server_group.id}`));
+});

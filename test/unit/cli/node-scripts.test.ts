@@ -11,6 +11,7 @@ sys.modules["keystoneauth1"] = sys.modules["keystoneauth1.session"] = MagicMock(
 import node_host, node_migrations
 cloud = MagicMock()
 host = node_host.Host(cloud, "compute-7")
+no_records = {"migrations": [], "server_groups": [], "aggregates": []}
 def server(id, on="compute-7", task=None):
     return {"id": id, "name": id, "status": "ACTIVE", node_host.HOST: on, node_host.TASK: task}
 `;
@@ -30,8 +31,8 @@ test("A drain waits for a snapshot that began after its listing, and then migrat
   const result = await resultOf(`
 state, reads, posts = server("web"), [], []
 def get(path, **_):
-    if path == "/os-migrations":
-        return {"migrations": []}
+    if not path.startswith("/servers/"):
+        return no_records
     reads.append(path)
     state[node_host.TASK] = "image_uploading" if len(reads) < 3 else None
     return {"server": dict(state)}
@@ -54,7 +55,7 @@ answers = {
     "/os-migrations": {"migrations": [{"uuid": f"of-{id}", "instance_uuid": id, "status": status} for id, status in statuses.items()]},
     "/servers/evacuated": {"server": server("evacuated", on="compute-8")},
 }
-cloud.compute.get = lambda path, **_: answers[path]
+cloud.compute.get = lambda path, **_: answers.get(path, no_records)
 cloud.compute.list = lambda *_, **__: [server("moving", task="migrating")]
 cloud.network.get = lambda _: {"agents": []}
 result = host.state()["staleMigrations"]`);
@@ -83,7 +84,7 @@ test("Ironic's nova-compute is no destination for instances", { skip }, async ()
   const result = await resultOf(`
 def has_other(name):
     services = [{"host": one, "status": "enabled", "state": "up"} for one in ("compute-7", name)]
-    cloud.compute.get = lambda *_, **__: {"services": services, "migrations": []}
+    cloud.compute.get = lambda *_, **__: no_records | {"services": services}
     return host.state()["hasOtherHypervisor"]
 cloud.compute.list = lambda *_, **__: []
 cloud.network.get = lambda _: {"agents": []}
@@ -113,7 +114,7 @@ def instance(id, volume="plain", image="plain", specs={}, project="tenant", stat
         "flavor": {"extra_specs": specs},
         "os-extended-volumes:volumes_attached": [{"id": volume}],
     }
-cloud.compute.get = lambda *_, **__: {"migrations": []}
+cloud.compute.get = lambda *_, **__: no_records
 cloud.compute.list = lambda *_, **__: [
     instance("plain"),
     instance("deleted image", image="deleted"),
@@ -134,9 +135,59 @@ test(
   async () => {
     const result = await resultOf(`
 moved = {"locked_reason": "Moved since the restored backup to compute-8"}
-cloud.compute.get = lambda *_, **__: {"migrations": []}
+cloud.compute.get = lambda *_, **__: no_records
 cloud.compute.list = lambda *_, **__: [server("web") | moved, server("db") | moved | {"status": "ERROR"}]
-result = [one["blocker"] for one in host.instances()]`);
+result = [one["blocker"] for one in host.instances() if one["hasMoved"]]`);
     assert.equal(result.filter((blocker) => blocker.endsWith("docs/orphans.md#moved-instances")).length, 2);
+  },
+);
+
+test("An affinity group blocks its members, unless one is on another node", { skip }, async () => {
+  const result = await resultOf(`
+policies = {"alone": "affinity", "soft": "soft-affinity", "apart": "anti-affinity", "split": "affinity", "shelved": "affinity"}
+others = {"split": "compute-8", "shelved": None}
+groups = [
+    {"id": f"of-{id}", "policy": policy, "members": [id, *([f"{id}-2"] if id in others else [])]}
+    for id, policy in policies.items()
+]
+def get(path, offset=0, **_):
+    if path.startswith("/servers/"):
+        return {"server": server("other", on=others[path.removeprefix("/servers/").removesuffix("-2")])}
+    return no_records | {"server_groups": groups[offset:offset + 2]}
+cloud.compute.get = get
+cloud.compute.list = lambda *_, **__: [server(id) for id in policies]
+result = [one["blocker"].split(" binds")[0] for one in host.instances() if "blocker" in one]`);
+  assert.deepEqual(result, ["affinity group of-alone", "affinity group of-shelved"]);
+});
+
+test(
+  "An undrain waits for the drain's cold migration and confirms it, but migrates nothing",
+  { skip },
+  async () => {
+    const result = await resultOf(`
+node_migrations.POLL_SECONDS = 0
+state = server("db", on="compute-8", task="resize_finish") | {"status": "RESIZE", "OS-EXT-STS:power_state": 4}
+migration = {"instance_uuid": "db", "status": "post-migrating", "migration_type": "migration", "source_compute": "compute-7"}
+migration["user_id"] = cloud.session.get_user_id()
+reads, posts = [], []
+def get(path, **_):
+    if path != "/servers/db":
+        return no_records | {"migrations": [migration]}
+    reads.append(path)
+    if len(reads) == 4:
+        state.update({"status": "VERIFY_RESIZE", node_host.TASK: None})
+    return {"server": dict(state)}
+def post(path, body):
+    posts.append([path, *body, state["status"]])
+    state["status"], migration["status"] = "SHUTOFF", "confirmed"
+    return MagicMock()
+cloud.compute.get, cloud.compute.post = get, post
+cloud.compute.list = lambda *_, **__: [server("web")]
+node_migrations.migrate_all(host, 60, {"confirm"})
+result = {"posts": posts, "failures": host.failures}`);
+    assert.deepEqual(result, {
+      posts: [["/servers/db/action", "confirmResize", "VERIFY_RESIZE"]],
+      failures: {},
+    });
   },
 );

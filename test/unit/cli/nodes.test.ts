@@ -13,11 +13,12 @@ useStubs();
 const node: NodeState = {
   name: "compute-7",
   isReady: true,
-  service: { isUp: true, disabledByOthers: null },
+  service: { isUp: true, isEnabled: false, disabledByOthers: null },
   agents: ["ovn-controller"],
-  instances: [{ id: "1", name: "web\n\x1b[2J", status: "ACTIVE", step: "live-migrate" }],
+  instances: [{ id: "1", name: "web\n\x1b[2J", status: "ACTIVE", isOnNode: true, step: "live-migrate" }],
   staleMigrations: [],
   softDeleted: [],
+  aggregates: [],
   hasOtherHypervisor: true,
   hasOtherGateway: true,
   gatewayPorts: ["cr-lrp-1"],
@@ -25,6 +26,7 @@ const node: NodeState = {
   lvmBackends: [],
   labels: { keys: ["compute"], siteDaemonSets: [], computeStays: false, networkStays: false },
 };
+const down = { ...node.service!, isUp: false };
 const openstack = async () => node;
 
 test("Bad arguments are refused before the cluster is called", async () => {
@@ -43,9 +45,57 @@ test("A plan is blocked if instances or gateways have nowhere to go", () => {
       String.raw`instance 1 "web\n\u001b[2J" (ACTIVE): no other compute node is up and enabled`,
     );
     assert.match(blockers({ hasOtherGateway: false }), /cr-lrp-1: no other gateway/);
-    assert.match(blockers({ service: { isUp: false, disabledByOthers: null } }), /evacuate/);
+    assert.match(blockers({ service: down }), /evacuate/);
   }
   assert.match(undrainPlan({ ...node, isReady: false }, openstack).blockers.join(), /not ready/);
+});
+
+test("On a node that is down, evacuation is advised only where Nova accepts it and no second copy results", () => {
+  const blocker = (change) =>
+    removePlan(
+      { ...node, service: down, instances: [{ ...node.instances[0], ...change }] },
+      openstack,
+    ).blockers.join();
+  assert.match(blocker({ status: "SHUTOFF" }), /power the node off and evacuate/);
+  assert.match(blocker({ status: "SUSPENDED", blocker: "resume it" }), /set the instance's state to error/);
+  assert.match(blocker({ status: "VERIFY_RESIZE", isOnNode: false }), /give up the instance's migration/);
+  assert.match(blocker({ hasMoved: true, blocker: "it has moved" }), /\(ACTIVE\): it has moved$/);
+});
+
+test("A host of Blazar is not removed, and a removal names the aggregates that the node leaves", () => {
+  const aggregates = [
+    { name: "rack-7", isBlazars: false },
+    { name: "freepool", isBlazars: true },
+  ];
+  const { blockers, warnings } = removePlan({ ...node, aggregates }, openstack);
+  assert.match(blockers.join(), /`openstack reservation host delete compute-7`$/);
+  assert.match(warnings.join(), /^the node leaves the aggregate "rack-7", [^"]*$/);
+  assert.deepEqual(removePlan({ ...node, aggregates: aggregates.slice(0, 1) }, openstack).blockers, []);
+  assert.deepEqual(drainPlan({ ...node, aggregates }, openstack).blockers, []);
+});
+
+test("An undrain confirms the cold migration of an interrupted drain, and reports if it cannot", async () => {
+  const left = { ...node.instances[0]!, status: "RESIZE", step: "confirm" as const };
+  const actions: string[] = [];
+  const lastStep = (instances) =>
+    undrainPlan({ ...node, instances: [left] }, async (...asked) => {
+      actions.push(...asked);
+      return { ...node, instances };
+    }).steps.at(-1)!;
+  await lastStep([{ ...left, id: "2", blocker: "resume it" }]).run();
+  assert.deepEqual(actions, ["confirm"]);
+  await assert.rejects(lastStep([{ ...left, blocker: "still resize_finish" }]).run(), /still resize_finish/);
+  assert.equal(undrainPlan(node, openstack).steps.at(-1)!.title, "Enable nova-compute");
+});
+
+test("A drain fails if the node was enabled meanwhile", async () => {
+  const empty = { ...node, isReady: false, instances: [] };
+  const verify = (isEnabled) =>
+    drainPlan(empty, async () => ({ ...empty, service: { ...down, isEnabled } }))
+      .steps.at(-1)!
+      .run();
+  await verify(false);
+  await assert.rejects(verify(true), /compute-7 was enabled again during the drain/);
 });
 
 test("A stale migration blocks a removal, but not a drain", () => {
