@@ -1,5 +1,6 @@
 import type { KubeObject } from "../../components/chart/object";
 import { hasStarted, migrationSelector } from "../../components/preflight/tables";
+import { UserError } from "../../lib/error";
 import { outcomeOf } from "../jobs";
 import { kubectl, list } from "../kubectl";
 
@@ -7,6 +8,21 @@ import { kubectl, list } from "../kubectl";
 const deletion = { timeout: 400 };
 
 export const readMigrationJobs = (): Promise<KubeObject[]> => list("jobs", `--selector=${migrationSelector}`);
+
+/** Deletes migrations that wait for an image, a node or the database. The plan does not count them, so they must not start. */
+export async function cancelPendingJobs(jobs: KubeObject[]): Promise<void> {
+  const names = jobs.filter((job) => !hasStarted(job)).map(({ metadata }) => metadata.name);
+  const pending = (await readMigrationJobs()).filter(({ metadata }) => names.includes(metadata.name));
+  const started = pending.find(hasStarted);
+  if (started)
+    throw new UserError(
+      `the migration ${started.metadata.name} has started since the plan; nothing was changed`,
+      {
+        remedy: "run the command again",
+      },
+    );
+  await deleteJobs(pending);
+}
 
 /**
  * Stops migrations that would retry on the restored database. The Jobs stay as the record of the changed schema until the

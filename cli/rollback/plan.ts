@@ -72,8 +72,8 @@ function hasSchema(service: string, schema: string, { versions, backups }: Evide
 }
 
 /**
- * The newest backup with the wanted schemas. After a rollback that failed, later backups carry the older release's label over
- * the migrated data, so only those from before the migration count.
+ * The newest backup with the wanted schemas. Only those from before the migration count: after a failed rollback, an earlier
+ * version of this program may have given migrated data the older release's label.
  *
  * @param backups newest first
  */

@@ -8,7 +8,7 @@ import { applyChange } from "../update/apply";
 import type { UpdateOptions } from "../update/options";
 import { requireTerminal } from "../update/prompt";
 import { findTarget, type Target } from "../update/target";
-import { deleteJobs, suspendJobs } from "./migrations";
+import { cancelPendingJobs, deleteJobs, suspendJobs } from "./migrations";
 import { prepareRollback } from "./prepare";
 
 interface RolledBack {
@@ -44,7 +44,10 @@ async function rollBackTarget(
     verb: "Roll back",
     edit,
     baseline: allowChanges ? undefined : baseline,
-    prepare: () => suspendJobs(newerJobs),
+    prepare: async () => {
+      await cancelPendingJobs(newerJobs);
+      return suspendJobs(newerJobs);
+    },
   };
   if (!(await applyChange(target, change, options))) return undefined;
   await deleteJobs(newerJobs);

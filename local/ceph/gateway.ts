@@ -19,6 +19,8 @@ export const keystoneOptions = {
   rgw_keystone_admin_domain: serviceDomain,
   rgw_keystone_accepted_roles: "member,admin",
   rgw_keystone_implicit_tenants: "true",
+  rgw_keystone_service_token_enabled: "true",
+  rgw_keystone_service_token_accepted_roles: "service",
   rgw_swift_account_in_url: "true",
   rgw_s3_auth_use_keystone: "true",
 };

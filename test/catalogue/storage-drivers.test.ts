@@ -89,9 +89,10 @@ for (const release of catalogue.service("keystone")!.releases) {
   });
 
   test(`${release}: the blocks of a volume backup grow with the volume, and match its parent's`, async () => {
-    const cases = "(8,), (9,), (512,), (512, 32768), (8, 65536), (512, None, 1999994880)";
+    const cases =
+      "(8,), (9,), (512,), (512, 32768), (8, 65536), (4096, None, 50 << 20), (8, 16 << 20, 50 << 20)";
     const sizes = await evaluate(backupDriver, `[block_size(*case) >> 10 for case in (${cases})]`);
-    assert.deepEqual(sizes, [32, 64, 2048, 32, 64, 32]);
+    assert.deepEqual(sizes, [32, 64, 2048, 32, 64, 16384, 16384]);
   });
 
   test(`${release}: a volume backup counts once towards backup_max_operations`, async () => {

@@ -222,8 +222,8 @@ test("A backup is restored in the new cluster, and the restore does not act agai
   const inCloud = (...args: string[]) => kubectl("-n", "openstack", ...args);
   const keys = () => inCloud("get", "secret", "keystone-credential-keys", "-o=jsonpath={.data}");
   const restored = await keys();
-  // The second rotation drops a key of the backup, which a repeated restore would add again.
-  for (const job of ["rotate-1", "rotate-2"]) {
+  // The third rotation drops a key of the backup, which a repeated restore would add again.
+  for (const job of ["rotate-1", "rotate-2", "rotate-3"]) {
     await startJob("keystone-credential-rotate", job);
     await inCloud("wait", `job/${job}`, "--for=condition=Complete", "--timeout=100s");
   }

@@ -108,6 +108,17 @@ test("A compute node that was added since keeps its service, in the restored ver
   assert.deepEqual(services, ["added\t66", "old\t66"]);
 });
 
+test("Compute nodes stay drained, undrained or forced down", async () => {
+  const insert = "INSERT services (host, disabled, disabled_reason, forced_down, `binary`, deleted) VALUES";
+  const rows = (...fields) => `${insert} ${fields.map((one) => `(${one}, 'nova-compute', 0)`).join()}`;
+  const services = await nova({
+    restored: rows("'a', 0, NULL, 0", "'b', 1, 'drain', 0", "'c', 0, NULL, 0"),
+    live: rows("'a', 1, 'drain', 0", "'b', 0, NULL, 0", "'c', 0, NULL, 1"),
+    query: "SELECT CONCAT_WS(' ', host, disabled, disabled_reason, forced_down) FROM services ORDER BY 1",
+  });
+  assert.deepEqual(services, ["a 1 drain 0", "b 0 0", "c 0 1"]);
+});
+
 test("Bare metal nodes with another instance or state are put into maintenance", async () => {
   const insert = "INSERT nodes (uuid, provision_state, instance_uuid, maintenance) VALUES";
   const held = await safeguard("ironic", ["nodes"], {

@@ -28,8 +28,14 @@ def read() -> dict[str, str]:
         return json.load(file)
 
 
-def write(work: pathlib.Path) -> None:
+def until_restored() -> dict[str, str]:
+    """A rollback's older releases apply only once their tables have been swapped in."""
+    recorded = read()
+    return {service: max(release, recorded.get(service, "")) for service, release in configuration()["releases"].items()}
+
+
+def write(work: pathlib.Path, releases: dict[str, str]) -> None:
     file = work / "releases.json"
-    file.write_text(json.dumps(configuration()["releases"]))
+    file.write_text(json.dumps(releases))
     for record in (own_record(), COMMON):
         backups().write(record, file)

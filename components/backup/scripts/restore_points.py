@@ -51,7 +51,7 @@ def before(folder: str, restore: str = "") -> None:
     work = pathlib.Path(folder)
     is_next = restore and restore not in (work / "restores").read_text().splitlines()
     backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}" if is_next else "before an update")
-    backup_releases.write(work)
+    backup_releases.write(work, backup_releases.until_restored() if is_next else backup_store.configuration()["releases"])
 
 
 def show() -> None:
@@ -74,6 +74,9 @@ def reach(*servers: str) -> None:
 
 def finish(folder: str, *servers: str) -> None:
     backup_keys.restore(json.loads(pathlib.Path(folder, "keys.json").read_text()))
+    releases = backup_store.configuration()["releases"]
+    if backup_releases.read() != releases:
+        backup_releases.write(pathlib.Path(folder), releases)
     for server in servers:
         flush_cache(server)
 

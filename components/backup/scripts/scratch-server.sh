@@ -12,7 +12,7 @@ unset MYSQL_PWD
 mariadb-install-db --no-defaults --datadir="$home/data" --auth-root-authentication-method=normal --skip-test-db >/dev/null
 # Nothing has to survive a crash.
 mariadbd --no-defaults "$socket" --datadir="$home/data" --pid-file="$home/pid" --skip-networking \
-  --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite --max-allowed-packet=256M 2>"$home/log" &
+  --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite --max-allowed-packet=1G 2>"$home/log" &
 server=$!
 trap 'kill "$server"; wait "$server" || true; rm --recursive "$home"' EXIT
 until mariadb-admin "$socket" --user=root ping >/dev/null 2>&1; do

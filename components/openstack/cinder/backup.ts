@@ -17,7 +17,7 @@ export type VolumeBackup = z.output<typeof volumeBackup>;
 
 export interface Backup {
   /** Of [DEFAULT]. */
-  options: Record<string, string | number>;
+  options: Record<string, string | number | boolean>;
   access: Access;
 }
 
@@ -73,6 +73,8 @@ export function backup(chosen: VolumeBackup, backends: string[], objectStorage?:
         options: {
           backup_driver: `${drivers}.swift.SwiftBackupDriver`,
           swift_catalog_info: "object-store:swift:internalURL",
+          // The transfer can outlast the user's token.
+          backup_swift_service_auth: true,
           ...atOnce(50),
         },
         access: { egress: [80, 443, 8080, ...objectStorageEgress(objectStorage)] },

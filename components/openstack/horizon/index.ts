@@ -157,8 +157,10 @@ export function horizon({
       // A browser on a slow line takes its files without a thread of the dashboard's.
       "--offload-threads=1",
       // An image that a browser uploads goes through here: with Glance itself only browsers that CORS lets in may speak.
-      "--route=^/api/glance/images/$ harakiri:3600",
+      "--route=^/api/(glance/images/$|swift/containers/[^/]+/object/) harakiri:3600",
       refuseLargerUploads(maxUploadSize),
+      // By default, a client that stalls for 4 s loses its transfer.
+      "--socket-timeout=60",
     ],
   );
   return {

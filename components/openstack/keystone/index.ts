@@ -103,8 +103,8 @@ function fernetKeys(config: Config<"keystone"> = {}): number {
   return Math.ceil((expiration + allow_expired_window) / (rotation * 3600)) + 2;
 }
 
-/** Keystone's own number (MAX_ACTIVE_KEYS): staged, primary, and the one before. */
-const credential = { secret: "keystone-credential-keys", keys: "3", schedule: "30 3 1 * *" };
+/** Staged, primary, and two older keys: a backup that spans a rotation has rows from before it, and keys from after it. */
+const credential = { secret: "keystone-credential-keys", keys: "4", schedule: "30 3 1 * *" };
 
 const fernetVolume = { "fernet-keys": { path: "/etc/keystone-keys/fernet", secret: fernet.secret } };
 const credentialVolume = {

@@ -291,6 +291,8 @@ export function nova(args: NovaSurroundings) {
           state_path: "/var/lib/nova",
           // A node that was off starts the servers that ran on it.
           resume_guests_state_on_host_boot: true,
+          // An hour, at 3 s each, for Cinder to copy an image to a boot volume. The default is 3 minutes.
+          block_device_allocate_retries: 1200,
         },
         // Otherwise a database error yields an empty list, from which a drain or Masakari concludes that a node has no instances.
         api: { list_records_by_skipping_down_cells: false },

@@ -595,7 +595,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-backup-programs-c32c1a399c34
+                  name: cinder-backup-programs-9d91c5aa9dd4
         - emptyDir: {}
           name: state
         - name: volumes-files
@@ -2683,7 +2683,7 @@ metadata:
   name: cinder-api-programs-0ad1174fd44d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-backup-programs-c32c1a399c34
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-backup-programs-9d91c5aa9dd4
 apiVersion: v1
 data:
   cinder_backup.py: |
@@ -2706,20 +2706,22 @@ data:
     read_parent_hashes = ChunkedBackupDriver._read_sha256file
 
 
+    def use_blocks(driver: ChunkedBackupDriver, size: int) -> None:
+        """Each operation has a driver of its own. Its chunk size must be a multiple of the block size."""
+        driver.sha_block_size_bytes = size
+        driver.chunk_size_bytes += -driver.chunk_size_bytes % size
+
+
     def backup_with_larger_blocks(driver: ChunkedBackupDriver, backup: Backup, *rest: Any, **options: Any) -> Any:
-        """Each operation has a driver of its own. Its chunk size must stay a multiple of the block size."""
         while (backup.size << 30) > MAX_HASHES * driver.sha_block_size_bytes:
-            if driver.chunk_size_bytes % (2 * driver.sha_block_size_bytes):
-                break
-            driver.sha_block_size_bytes *= 2
+            use_blocks(driver, 2 * driver.sha_block_size_bytes)
         return backup_volume(driver, backup, *rest, **options)
 
 
     def adopt_parent_block_size(driver: ChunkedBackupDriver, parent: Backup) -> dict[str, Any]:
         """An incremental backup fails if its block size is not its parent's."""
         hashes = read_parent_hashes(driver, parent)
-        if driver.chunk_size_bytes % hashes["chunk_size"] == 0:
-            driver.sha_block_size_bytes = hashes["chunk_size"]
+        use_blocks(driver, hashes["chunk_size"])
         return hashes
 
 
@@ -2833,7 +2835,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-backup-programs-c32c1a399c34
+  name: cinder-backup-programs-9d91c5aa9dd4
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-5a7a7930b199

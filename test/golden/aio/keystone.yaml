@@ -319,7 +319,7 @@ spec:
                 - /programs/keys.py
                 - rotate
                 - keystone-credential-keys
-                - "3"
+                - "4"
               env:
                 - name: DATABASE_PASSWORD
                   valueFrom:
@@ -1036,7 +1036,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-45a1adc53c16
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-1b48345f55d1
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1048,7 +1048,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-credential-setup-45a1adc53c16
+  name: keystone-credential-setup-1b48345f55d1
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1076,7 +1076,7 @@ spec:
             - /programs/keys.py
             - setup
             - keystone-credential-keys
-            - "3"
+            - "4"
           env:
             - name: DATABASE_PASSWORD
               valueFrom:

@@ -444,7 +444,7 @@ spec:
               - configMap:
                   name: nova-conf-5fe3d990d9e7
               - configMap:
-                  name: nova-compute-conf-6a70ba9ad6dc
+                  name: nova-compute-conf-80ce0de2fe2e
         - hostPath:
             path: /dev
             type: DirectoryOrCreate
@@ -4970,13 +4970,14 @@ metadata:
   name: nova-cells-py-3bd87469865a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-conf-6a70ba9ad6dc
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-conf-80ce0de2fe2e
 apiVersion: v1
 data:
   nova-compute.conf: |
     [DEFAULT]
     reserved_host_memory_mb = 7168
     resume_guests_state_on_host_boot = true
+    block_device_allocate_retries = 1200
 
     [libvirt]
     tb_cache_size = 32
@@ -4993,7 +4994,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-conf-6a70ba9ad6dc
+  name: nova-compute-conf-80ce0de2fe2e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-d3ee0574c85d

@@ -370,7 +370,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-ec0705df0011
+                      name: backup-direct-restore-programs-dba8c895e16c
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -531,7 +531,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-bb287261cdad
+                      name: backup-drill-programs-c941726def76
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -711,7 +711,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-fc63557b22f5
+                      name: backup-before-programs-94701bf7ac9e
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -719,7 +719,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-68d4a02232ce
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-c7da4c5fe037
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -731,7 +731,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-68d4a02232ce
+  name: backup-before-c7da4c5fe037
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -883,7 +883,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-fc63557b22f5
+                  name: backup-before-programs-94701bf7ac9e
         - emptyDir: {}
           name: work
 ---
@@ -979,7 +979,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-fc63557b22f5
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-94701bf7ac9e
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -1572,9 +1572,15 @@ data:
             return json.load(file)
 
 
-    def write(work: pathlib.Path) -> None:
+    def until_restored() -> dict[str, str]:
+        """A rollback's older releases apply only once their tables have been swapped in."""
+        recorded = read()
+        return {service: max(release, recorded.get(service, "")) for service, release in configuration()["releases"].items()}
+
+
+    def write(work: pathlib.Path, releases: dict[str, str]) -> None:
         file = work / "releases.json"
-        file.write_text(json.dumps(configuration()["releases"]))
+        file.write_text(json.dumps(releases))
         for record in (own_record(), COMMON):
             backups().write(record, file)
   backup_retention.py: |
@@ -2211,7 +2217,7 @@ data:
         work = pathlib.Path(folder)
         is_next = restore and restore not in (work / "restores").read_text().splitlines()
         backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}" if is_next else "before an update")
-        backup_releases.write(work)
+        backup_releases.write(work, backup_releases.until_restored() if is_next else backup_store.configuration()["releases"])
 
 
     def show() -> None:
@@ -2234,6 +2240,9 @@ data:
 
     def finish(folder: str, *servers: str) -> None:
         backup_keys.restore(json.loads(pathlib.Path(folder, "keys.json").read_text()))
+        releases = backup_store.configuration()["releases"]
+        if backup_releases.read() != releases:
+            backup_releases.write(pathlib.Path(folder), releases)
         for server in servers:
             flush_cache(server)
 
@@ -2327,10 +2336,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-fc63557b22f5
+  name: backup-before-programs-94701bf7ac9e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-ec0705df0011
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-dba8c895e16c
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -2951,9 +2960,15 @@ data:
             return json.load(file)
 
 
-    def write(work: pathlib.Path) -> None:
+    def until_restored() -> dict[str, str]:
+        """A rollback's older releases apply only once their tables have been swapped in."""
+        recorded = read()
+        return {service: max(release, recorded.get(service, "")) for service, release in configuration()["releases"].items()}
+
+
+    def write(work: pathlib.Path, releases: dict[str, str]) -> None:
         file = work / "releases.json"
-        file.write_text(json.dumps(configuration()["releases"]))
+        file.write_text(json.dumps(releases))
         for record in (own_record(), COMMON):
             backups().write(record, file)
   backup_retention.py: |
@@ -3591,7 +3606,12 @@ data:
     SET restored.task_state = NULL
     WHERE restored.deleted = 0 AND restored.task_state <> 'migrating' AND NOT restored.task_state <=> live.task_state;
 
-    -- It refuses to start on a node that has instances but no service. After a rollback, the live version would be too new.
+    -- A node that has been drained since may be powered off at any time, and one that has been undrained is needed.
+    UPDATE services AS restored JOIN nova.services AS live USING (host, `binary`, deleted)
+    SET restored.disabled = live.disabled, restored.disabled_reason = live.disabled_reason, restored.forced_down = live.forced_down
+    WHERE restored.deleted = 0 AND restored.`binary` = 'nova-compute';
+
+    -- nova-compute refuses to start on a node that has instances but no service. After a rollback, the live version would be too new.
     INSERT services (uuid, host, `binary`, topic, disabled, disabled_reason, forced_down, report_count, deleted, created_at, version)
     SELECT uuid, host, `binary`, topic, disabled, disabled_reason, forced_down, 0, 0, created_at,
       COALESCE((SELECT MAX(version) FROM services AS restored), version)
@@ -3840,7 +3860,7 @@ data:
         work = pathlib.Path(folder)
         is_next = restore and restore not in (work / "restores").read_text().splitlines()
         backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}" if is_next else "before an update")
-        backup_releases.write(work)
+        backup_releases.write(work, backup_releases.until_restored() if is_next else backup_store.configuration()["releases"])
 
 
     def show() -> None:
@@ -3863,6 +3883,9 @@ data:
 
     def finish(folder: str, *servers: str) -> None:
         backup_keys.restore(json.loads(pathlib.Path(folder, "keys.json").read_text()))
+        releases = backup_store.configuration()["releases"]
+        if backup_releases.read() != releases:
+            backup_releases.write(pathlib.Path(folder), releases)
         for server in servers:
             flush_cache(server)
 
@@ -3933,7 +3956,7 @@ data:
     mariadb-install-db --no-defaults --datadir="$home/data" --auth-root-authentication-method=normal --skip-test-db >/dev/null
     # Nothing has to survive a crash.
     mariadbd --no-defaults "$socket" --datadir="$home/data" --pid-file="$home/pid" --skip-networking \
-      --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite --max-allowed-packet=256M 2>"$home/log" &
+      --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite --max-allowed-packet=1G 2>"$home/log" &
     server=$!
     trap 'kill "$server"; wait "$server" || true; rm --recursive "$home"' EXIT
     until mariadb-admin "$socket" --user=root ping >/dev/null 2>&1; do
@@ -3979,10 +4002,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-ec0705df0011
+  name: backup-direct-restore-programs-dba8c895e16c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-bb287261cdad
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-c941726def76
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4603,9 +4626,15 @@ data:
             return json.load(file)
 
 
-    def write(work: pathlib.Path) -> None:
+    def until_restored() -> dict[str, str]:
+        """A rollback's older releases apply only once their tables have been swapped in."""
+        recorded = read()
+        return {service: max(release, recorded.get(service, "")) for service, release in configuration()["releases"].items()}
+
+
+    def write(work: pathlib.Path, releases: dict[str, str]) -> None:
         file = work / "releases.json"
-        file.write_text(json.dumps(configuration()["releases"]))
+        file.write_text(json.dumps(releases))
         for record in (own_record(), COMMON):
             backups().write(record, file)
   backup_retention.py: |
@@ -5354,7 +5383,7 @@ data:
         work = pathlib.Path(folder)
         is_next = restore and restore not in (work / "restores").read_text().splitlines()
         backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}" if is_next else "before an update")
-        backup_releases.write(work)
+        backup_releases.write(work, backup_releases.until_restored() if is_next else backup_store.configuration()["releases"])
 
 
     def show() -> None:
@@ -5377,6 +5406,9 @@ data:
 
     def finish(folder: str, *servers: str) -> None:
         backup_keys.restore(json.loads(pathlib.Path(folder, "keys.json").read_text()))
+        releases = backup_store.configuration()["releases"]
+        if backup_releases.read() != releases:
+            backup_releases.write(pathlib.Path(folder), releases)
         for server in servers:
             flush_cache(server)
 
@@ -5447,7 +5479,7 @@ data:
     mariadb-install-db --no-defaults --datadir="$home/data" --auth-root-authentication-method=normal --skip-test-db >/dev/null
     # Nothing has to survive a crash.
     mariadbd --no-defaults "$socket" --datadir="$home/data" --pid-file="$home/pid" --skip-networking \
-      --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite --max-allowed-packet=256M 2>"$home/log" &
+      --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite --max-allowed-packet=1G 2>"$home/log" &
     server=$!
     trap 'kill "$server"; wait "$server" || true; rm --recursive "$home"' EXIT
     until mariadb-admin "$socket" --user=root ping >/dev/null 2>&1; do
@@ -5524,7 +5556,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-bb287261cdad
+  name: backup-drill-programs-c941726def76
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa

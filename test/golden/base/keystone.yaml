@@ -319,7 +319,7 @@ spec:
                 - /programs/keys.py
                 - rotate
                 - keystone-credential-keys
-                - "3"
+                - "4"
               env:
                 - name: DATABASE_PASSWORD
                   valueFrom:
@@ -1036,7 +1036,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-7d826e96465f
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-b6d84059a04d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1048,7 +1048,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-credential-setup-7d826e96465f
+  name: keystone-credential-setup-b6d84059a04d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1076,7 +1076,7 @@ spec:
             - /programs/keys.py
             - setup
             - keystone-credential-keys
-            - "3"
+            - "4"
           env:
             - name: DATABASE_PASSWORD
               valueFrom:

@@ -490,7 +490,7 @@ spec:
               - configMap:
                   name: nova-conf-e92c04587a48
               - configMap:
-                  name: nova-compute-conf-27c1cfe6afb2
+                  name: nova-compute-conf-40bb831b81ab
         - hostPath:
             path: /dev
             type: DirectoryOrCreate
@@ -5054,13 +5054,14 @@ metadata:
   name: nova-cells-py-3bd87469865a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-conf-27c1cfe6afb2
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-conf-40bb831b81ab
 apiVersion: v1
 data:
   nova-compute.conf: |
     [DEFAULT]
     reserved_host_memory_mb = 4096
     resume_guests_state_on_host_boot = true
+    block_device_allocate_retries = 1200
 
     [libvirt]
     virt_type = kvm
@@ -5080,7 +5081,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-conf-27c1cfe6afb2
+  name: nova-compute-conf-40bb831b81ab
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-8e516edbac28

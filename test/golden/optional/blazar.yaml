@@ -448,7 +448,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-manager-programs-5fa83da9d473
+                  name: blazar-manager-programs-0535c4ef41cd
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -1520,13 +1520,16 @@ metadata:
   name: blazar-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-manager-programs-5fa83da9d473
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-manager-programs-0535c4ef41cd
 apiVersion: v1
 data:
   blazar_manager.py: |
-    """Runs blazar-manager, which finishes its events after SIGTERM.
+    """Runs blazar-manager with two fixes.
 
-    By itself it exits at once. The lease then stays STARTING or TERMINATING, keeps its hosts, and cannot be deleted.
+    On SIGTERM it exits at once. The lease then stays STARTING or TERMINATING, keeps its hosts, and cannot be deleted.
+
+    Each reservation of floating IPs runs a query in a session that has ended, which keeps a database connection until Python
+    collects garbage.
 
     Usage: blazar_manager.py PROGRAM ARGUMENT...
     """
@@ -1535,9 +1538,11 @@ data:
     import sys
 
     import blazar.cmd.manager
+    from blazar.db.sqlalchemy import api, facade_wrapper
 
     Manager = blazar.cmd.manager.manager_service.ManagerService
     stop = Manager.stop
+    find_floating_ips = api.fip_get_all_by_queries
 
 
     def stop_when_idle(manager: Manager) -> None:
@@ -1545,7 +1550,13 @@ data:
         stop(manager)
 
 
+    def find_in_session(queries: list[str]) -> list:
+        with facade_wrapper.session_for_read():
+            return find_floating_ips(queries)
+
+
     Manager.stop = stop_when_idle
+    api.fip_get_all_by_queries = find_in_session
 
     if __name__ == "__main__":
         del sys.argv[0]
@@ -1714,7 +1725,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-manager-programs-5fa83da9d473
+  name: blazar-manager-programs-0535c4ef41cd
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-pool-programs-906465e31596

@@ -141,6 +141,20 @@ test("A migration that outlives a killed Pulumi is stopped before the restore, a
   );
 });
 
+test("A migration that has not started is deleted before the update", async () => {
+  afterUpgrade("failed", [old, job("neutron", "2025.1", { active: 1, ready: 0 })]);
+  await run("rollback", "1", "--yes");
+  assert.match(calls(), /^kubectl delete job neutron-db-sync-2025[^]*^pulumi up/m);
+});
+
+test("A rollback stops if a migration starts during its preview", async () => {
+  afterUpgrade("failed", [old, job("neutron", "2025.1", { active: 1, ready: 0 })]);
+  give("started", { items: [old, job("neutron", "2025.1", { active: 1, ready: 1 })] });
+  give("fault", 'if grep -q "^pulumi preview" calls; then cp started jobs; fi');
+  await assert.rejects(run("rollback", "1", "--yes"), /neutron-db-sync-2025.1 has started since the plan/);
+  assert.doesNotMatch(calls(), /^pulumi up|^kubectl delete job/m);
+});
+
 test("A rollback deletes the workloads that a killed update was creating, unless it has adopted them", async () => {
   const cloud = "genestack:index:Cloud$";
   const pending = (kind, name, { type = "creating", parent = cloud } = {}) => {

@@ -43,7 +43,7 @@ test("longer tokens come with more keys", () => {
 test("credentials are encrypted anew before the key that they were encrypted with goes", () => {
   const { init, command, volumes } = cronJobs["credential-rotate"];
   assert.deepEqual(init.migrate.command.slice(1), ["credential_migrate"]);
-  assert.deepEqual(command.slice(2), ["rotate", "keystone-credential-keys", "3"]);
+  assert.deepEqual(command.slice(2), ["rotate", "keystone-credential-keys", "4"]);
   assert.equal(volumes["credential-keys"].secret, "keystone-credential-keys");
 });
 

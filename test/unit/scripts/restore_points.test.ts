@@ -330,6 +330,32 @@ test("what was saved before an update is of the releases before it", { skip }, a
   assert.equal(await before("2025.1"), "2025.1");
 });
 
+test(
+  "During a rollback, backups have the newer release until the restore has finished",
+  { skip },
+  async () => {
+    const label = async () => {
+      await save();
+      return JSON.parse((await restorePoints(["list"])).stdout.split("\n")[0]!).releases.keystone;
+    };
+    const succeed = async (args, options?) => {
+      writeFileSync(join(folders.work, "databases.sql.zst"), dump);
+      const { code, stderr } = await restorePoints(args, options);
+      assert.equal(code, 0, stderr);
+    };
+    const point = await save();
+    await succeed(["before", folders.work], { releases: { keystone: "2025.1" } });
+    writeFileSync(join(folders.work, "restores"), "");
+
+    await succeed(["before", folders.work, point]);
+    assert.equal(await label(), "2025.1");
+
+    await succeed(["fetch", point, folders.work]);
+    await succeed(["finish", folders.work]);
+    assert.equal(await label(), "2024.1");
+  },
+);
+
 test("a volume that is full or away is named with a way out, and keeps what it had", { skip }, async () => {
   const point = await save();
   const target = { path: "/dev/full" };

@@ -17,20 +17,22 @@ backup_volume = ChunkedBackupDriver.backup
 read_parent_hashes = ChunkedBackupDriver._read_sha256file
 
 
+def use_blocks(driver: ChunkedBackupDriver, size: int) -> None:
+    """Each operation has a driver of its own. Its chunk size must be a multiple of the block size."""
+    driver.sha_block_size_bytes = size
+    driver.chunk_size_bytes += -driver.chunk_size_bytes % size
+
+
 def backup_with_larger_blocks(driver: ChunkedBackupDriver, backup: Backup, *rest: Any, **options: Any) -> Any:
-    """Each operation has a driver of its own. Its chunk size must stay a multiple of the block size."""
     while (backup.size << 30) > MAX_HASHES * driver.sha_block_size_bytes:
-        if driver.chunk_size_bytes % (2 * driver.sha_block_size_bytes):
-            break
-        driver.sha_block_size_bytes *= 2
+        use_blocks(driver, 2 * driver.sha_block_size_bytes)
     return backup_volume(driver, backup, *rest, **options)
 
 
 def adopt_parent_block_size(driver: ChunkedBackupDriver, parent: Backup) -> dict[str, Any]:
     """An incremental backup fails if its block size is not its parent's."""
     hashes = read_parent_hashes(driver, parent)
-    if driver.chunk_size_bytes % hashes["chunk_size"] == 0:
-        driver.sha_block_size_bytes = hashes["chunk_size"]
+    use_blocks(driver, hashes["chunk_size"])
     return hashes
 
 

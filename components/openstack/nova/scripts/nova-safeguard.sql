@@ -58,7 +58,12 @@ UPDATE instances AS restored JOIN nova.instances AS live USING (uuid, deleted)
 SET restored.task_state = NULL
 WHERE restored.deleted = 0 AND restored.task_state <> 'migrating' AND NOT restored.task_state <=> live.task_state;
 
--- It refuses to start on a node that has instances but no service. After a rollback, the live version would be too new.
+-- A node that has been drained since may be powered off at any time, and one that has been undrained is needed.
+UPDATE services AS restored JOIN nova.services AS live USING (host, `binary`, deleted)
+SET restored.disabled = live.disabled, restored.disabled_reason = live.disabled_reason, restored.forced_down = live.forced_down
+WHERE restored.deleted = 0 AND restored.`binary` = 'nova-compute';
+
+-- nova-compute refuses to start on a node that has instances but no service. After a rollback, the live version would be too new.
 INSERT services (uuid, host, `binary`, topic, disabled, disabled_reason, forced_down, report_count, deleted, created_at, version)
 SELECT uuid, host, `binary`, topic, disabled, disabled_reason, forced_down, 0, 0, created_at,
   COALESCE((SELECT MAX(version) FROM services AS restored), version)
