@@ -3,6 +3,8 @@ import type { NodeState } from "./inspect";
 import type { Host, Instance, OpenStack } from "./openstack";
 import type { Plan } from "./plan";
 
+const downSection = "docs/node-maintenance.md#a-node-that-is-down";
+
 /** Users choose the names, so they are quoted and their control characters escaped. */
 const describe = ({ id, name, status, step, blocker }: Instance): string =>
   `instance ${id} ${JSON.stringify(name)} (${status}): ${blocker ?? step}`;
@@ -25,8 +27,9 @@ function blockerOf(instance: Instance, { service, hasOtherHypervisor }: Host): s
   return hasOtherHypervisor ? instance.blocker : "no other compute node is up and enabled";
 }
 
-function withoutNode({ isOnNode, status }: Instance): string {
-  if (!isOnNode) return "give up the instance's migration; see docs/node-maintenance.md#a-node-that-is-down";
+function withoutNode({ isOnNode, isBound, status }: Instance): string {
+  if (!isOnNode) return `give up the instance's migration; see ${downSection}`;
+  if (isBound) return `delete the instance's affinity group first; see ${downSection}`;
   // Nova evacuates no others.
   return ["ACTIVE", "SHUTOFF", "ERROR"].includes(status)
     ? "power the node off and evacuate the instance"

@@ -143,7 +143,7 @@ class Host:
         if server[TASK] or status == "BUILD":
             return {"step": "wait"}
         if group and status in STEPS:
-            return {"blocker": f"affinity group {group} binds it to this node; see {AFFINITY_SECTION}"}
+            return {"blocker": f"affinity group {group} binds it to this node; see {AFFINITY_SECTION}", "isBound": True}
         # Unlike a live migration, it would fail after the instance has left the node, and end in ERROR.
         if STEPS.get(status) == "cold-migrate" and needs_owner(self.cloud, server):
             return {"blocker": f"its keys are in project {server['tenant_id']}; see {KEYS_SECTION}"}

@@ -13,6 +13,8 @@ export interface Instance {
   isOnNode: boolean;
   /** It runs elsewhere than a restored backup says. */
   hasMoved?: true;
+  /** Its affinity group has no other node. */
+  isBound?: true;
   step?: "live-migrate" | "cold-migrate" | "confirm" | "wait";
   blocker?: string;
 }

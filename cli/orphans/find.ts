@@ -46,10 +46,13 @@ interface Records {
   ids: Set<string>;
   /** Instance -> its node. Null if it is shelved, or not scheduled yet. */
   hosts: Record<string, string | null>;
+  /** A shelved instance's image, or a migrated volume's file -> that instance or volume. */
+  owners: Record<string, string>;
   created: number;
 }
 
 const predates = "older than this cloud's database";
+const noComputePod = "it has no nova-compute pod";
 const external = "other clouds may share this storage";
 
 /**
@@ -67,11 +70,19 @@ export async function findOrphans(): Promise<Findings> {
     });
 
   const domains: Domain[] = [];
-  const onNodes = podsOf(pods, "nova", /^(compute|libvirt)/).filter((pod) => mountPath(pod, "libvirt-run"));
+  const agents = podsOf(pods, "nova", /^(compute|libvirt)/);
+  const onNodes = agents.filter((pod) => mountPath(pod, "libvirt-run"));
   for (const node of new Set(onNodes.map(({ spec }) => spec.nodeName)))
     domains.push(...(await inspect(`node ${node}`, () => listDomains(onNodes, node))));
+  const hasNova = podsOf(pods, "nova", /./).length > 0;
+  const [nova] = hasNova
+    ? await inspect("instances", async () => [
+        await readRecords(runningPod(pods, "nova", "conductor"), "instance"),
+      ])
+    : [];
+  if (nova) notInspected.push(...nodesWithout(agents, nova).map((node) => `node ${node}: ${noComputePod}`));
   const hasAllNodes = notInspected.length === 0;
-  const instances = await inspect("instances", () => orphanedInstances(pods, domains));
+  const instances = nova ? orphanedInstances(nova, domains) : [];
   const remaining = domains.filter(({ id }) => !instances.some((one) => one.id === id && !one.keep));
 
   const volumes: Orphan[] = [];
@@ -89,6 +100,9 @@ export async function findOrphans(): Promise<Findings> {
     podsOf(pods, "glance", /^api$/).length > 0
       ? await inspect("Glance", () => orphanedImages(runningPod(pods, "glance", "api"), notInspected))
       : [];
+  for (const image of images)
+    if (nova?.owners[image.id]) image.keep = `the disk of shelved instance ${nova.owners[image.id]}`;
+    else if (hasNova && !nova) image.keep ??= "may be the disk of a shelved instance";
   return { orphans: [...instances, ...volumes, ...images], notInspected };
 }
 
@@ -100,9 +114,17 @@ function checkCloud(pods: Pod[]): void {
   refuseRunningRestore(pods);
 }
 
+/** Instances keep running on a node that has lost its label, and with it its pods. */
+function nodesWithout(agents: Pod[], { hosts }: Records): string[] {
+  const nodes = new Set(agents.map(({ spec }) => spec.nodeName));
+  return [...new Set(Object.values(hosts))].flatMap((host) =>
+    host && !nodes.has(host) && !host.startsWith("nova-compute-ironic-") ? host : [],
+  );
+}
+
 async function listDomains(pods: Pod[], node: string | undefined): Promise<Domain[]> {
   const pod = podsOf(pods, "nova", /^compute/).find(({ spec }) => spec.nodeName === node);
-  if (!pod) throw new UserError("it has no nova-compute pod");
+  if (!pod) throw new UserError(noComputePod);
   const domains = JSON.parse(await runScript(pod, "domains.py", "list")) as Omit<Domain, "pod">[];
   return domains.map((domain) => ({ ...domain, pod }));
 }
@@ -114,9 +136,7 @@ async function readRecords(pod: Pod, kind: Kind): Promise<Records> {
   return { ids: new Set(ids.map((id) => id.toLowerCase())), ...rest };
 }
 
-async function orphanedInstances(pods: Pod[], domains: Domain[]): Promise<Orphan[]> {
-  if (domains.length === 0) return [];
-  const records = await readRecords(runningPod(pods, "nova", "conductor"), "instance");
+function orphanedInstances(records: Records, domains: Domain[]): Orphan[] {
   const isMigrating = ({ id, busy }: Domain): boolean =>
     busy || domains.filter((other) => other.id === id).length > 1;
   const hasMoved = (domain: Domain): boolean =>
@@ -162,13 +182,18 @@ async function orphanedFiles(pod: Pod, kind: Kind, directory: string, location: 
     runScript(pod, "files.py", directory, kind === "volume" ? "volume-" : "", ...args);
   const stored = JSON.parse(await files("list")) as { id: string; modified: number }[];
   const records = await readRecords(pod, kind);
+  const whyKeep = (id: string, modified: number): string | undefined => {
+    if (records.owners[id])
+      return `the data of ${kind} ${records.owners[id]}, which has moved since the backup`;
+    return modified < records.created ? predates : undefined;
+  };
   return stored
     .filter(({ id }) => !records.ids.has(id))
     .map(({ id, modified }) => ({
       kind,
       id,
       location,
-      keep: modified < records.created ? predates : undefined,
+      keep: whyKeep(id, modified),
       remove: () => files("remove", id),
     }));
 }

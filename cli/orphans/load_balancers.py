@@ -8,6 +8,7 @@ import os
 import re
 import sys
 from collections import defaultdict
+from collections.abc import Callable
 from typing import Any
 
 import sqlalchemy
@@ -76,6 +77,9 @@ def recreate(provider: driver.OvnProviderDriver, lb: data_models.LoadBalancer) -
     helper = provider._ovn_helper
 
     def handle(request: dict) -> None:
+        # The provider fails on the members of an empty pool.
+        if not request["info"]:
+            return
         status = helper._lb_request_func_maps[request["type"]](request["info"]) or {}
         if any(one.get("provisioning_status") == "ERROR" for group in status.values() for one in group):
             raise RuntimeError(f"{request['type']} failed")
@@ -90,11 +94,31 @@ def recreate(provider: driver.OvnProviderDriver, lb: data_models.LoadBalancer) -
             helper.vip_port_update_handler(port, floating_ip, constants.REQ_INFO_ACTION_ASSOCIATE)
 
 
-def repair(provider: driver.OvnProviderDriver, lb_id: str, rows: list[Any]) -> None:
+def sync(provider: driver.OvnProviderDriver, failures: dict[str, Exception]) -> None:
+    """By itself, the provider's sync stops at the first failure, and an empty pool is one."""
+
+    def guarded(step: Callable) -> Callable:
+        def run(lb: data_models.LoadBalancer) -> None:
+            for pool in lb.pools or []:
+                pool.members = pool.members or []
+            try:
+                step(lb)
+            except Exception as error:  # noqa: BLE001 - one failure must not keep the others down.
+                failures[lb.loadbalancer_id] = error
+
+        return run
+
+    provider._ensure_loadbalancer = guarded(provider._ensure_loadbalancer)
+    provider._fip_sync = guarded(provider._fip_sync)
+    provider.do_sync(provider="ovn")
+
+
+def repair(provider: driver.OvnProviderDriver, lb_id: str, rows: list[Any]) -> bool:
+    """Returns whether OVN differed. A provider with a sync recreates the load balancer there."""
     northbound = provider._ovn_helper.ovn_nbdb_api
     lb = read_load_balancer(lb_id)
     if rows and children_in_ovn(rows) == children_in_octavia(lb):
-        return
+        return False
     delete_rows(northbound, rows)
     if not hasattr(provider, "do_sync"):
         try:
@@ -103,7 +127,7 @@ def repair(provider: driver.OvnProviderDriver, lb_id: str, rows: list[Any]) -> N
             # So that the next run does not take a partial load balancer for a complete one.
             delete_rows(northbound, read_rows(northbound)[lb_id])
             raise
-    print(f"Recreated load balancer {lb_id} in OVN.")
+    return True
 
 
 def main() -> None:
@@ -116,16 +140,20 @@ def main() -> None:
     for lb_id in rows.keys() - statuses.keys():
         delete_rows(northbound, rows[lb_id])
         print(f"Deleted load balancer {lb_id} from OVN: it is not in the backup.")
-    failures = []
+    repaired: set[str] = set()
+    failures: dict[str, Exception] = {}
     for lb_id in (lb_id for lb_id, status in statuses.items() if status == "ACTIVE"):
         try:
-            repair(provider, lb_id, rows[lb_id])
+            if repair(provider, lb_id, rows[lb_id]):
+                repaired.add(lb_id)
         except Exception as error:  # noqa: BLE001 - one failure must not keep the others down.
-            failures.append(f"load balancer {lb_id}: {error}")
+            failures[lb_id] = error
     if hasattr(provider, "do_sync"):
-        provider.do_sync(provider="ovn")
+        sync(provider, failures)
+    for lb_id in repaired - failures.keys():
+        print(f"Recreated load balancer {lb_id} in OVN.")
     if failures:
-        sys.exit("\n".join(failures))
+        sys.exit("\n".join(f"load balancer {lb_id}: {error}" for lb_id, error in failures.items()))
 
 
 if __name__ == "__main__":

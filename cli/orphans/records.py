@@ -22,11 +22,17 @@ DATABASES = {
     "image": ("OS_DATABASE__CONNECTION", "SELECT id FROM images", "metadef_resource_types"),
 }
 
+# Kind: the ID under which the data of one is stored, and its own. The safeguards of a restore add those that the backup lacks.
+OWNERS = {
+    "instance": """SELECT value, uuid FROM instance_system_metadata JOIN instances ON instance_uuid = uuid
+        WHERE instances.deleted = 0 AND `key` LIKE 'shelved_image_id%'""",
+    "volume": "SELECT value, volume_id FROM volume_admin_metadata WHERE NOT deleted AND `key` = 'name_id_after_backup'",
+}
 
-def hosts_of_instances() -> dict[str, str | None]:
-    query = sqlalchemy.text("SELECT uuid, host FROM instances WHERE deleted = 0")
+
+def pairs(query: str) -> dict[str, str | None]:
     with sqlalchemy.create_engine(os.environ["OS_DATABASE__CONNECTION"]).connect() as connection:
-        return {row[0]: row[1] for row in connection.execute(query)}
+        return {row[0]: row[1] for row in connection.execute(sqlalchemy.text(query))}
 
 
 def main(kind: str) -> None:
@@ -36,8 +42,9 @@ def main(kind: str) -> None:
         created = connection.execute(sqlalchemy.text(f"SELECT MIN(created_at) FROM {first_table}")).scalar_one()
     if created is None:
         sys.exit(f"table {first_table} is empty, so the age of the database is unknown")
-    hosts = hosts_of_instances() if kind == "instance" else {}
-    print(json.dumps({"ids": ids, "hosts": hosts, "created": calendar.timegm(created.timetuple())}))
+    hosts = pairs("SELECT uuid, host FROM instances WHERE deleted = 0") if kind == "instance" else {}
+    owners = pairs(OWNERS[kind]) if kind in OWNERS else {}
+    print(json.dumps({"ids": ids, "hosts": hosts, "owners": owners, "created": calendar.timegm(created.timetuple())}))
 
 
 if __name__ == "__main__":

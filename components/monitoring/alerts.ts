@@ -32,6 +32,9 @@ const isReplaced = (daemonSet: string, others: string): string =>
   `(kube_daemonset_status_desired_number_scheduled{daemonset="${daemonSet}"} == 0
     and on () kube_daemonset_status_number_ready{daemonset=~"${others}"} > 0)`;
 
+const lastSchedule = "kube_cronjob_status_last_schedule_time";
+const lastSuccess = "(kube_cronjob_status_last_successful_time or kube_cronjob_created)";
+
 /** test/drills/8-alerts.test.ts requires a fault for each. Add new ones last: JSON patches address rules by index. */
 export const alerts = (brokers: number) =>
   ({
@@ -111,11 +114,11 @@ export const alerts = (brokers: number) =>
       remedy: "kubectl describe pod -n {namespace} {pod}",
     },
     CronJobFailed: {
-      // A run that hangs or cannot start prevents all later ones.
+      // The next run may start as soon as one has failed. One that hangs or cannot start prevents all later ones.
       expr: `max by (cronjob) (
-        kube_cronjob_status_last_schedule_time > (kube_cronjob_status_last_successful_time or kube_cronjob_created)
-        and kube_cronjob_status_active == 0
-        or time() - kube_cronjob_status_last_schedule_time > 6 * 3600 and kube_cronjob_status_active > 0)`,
+        ${lastSchedule} > ${lastSuccess} and kube_cronjob_status_active == 0
+        or min_over_time(${lastSchedule}[15m]) > ${lastSuccess} and changes(${lastSchedule}[15m]) > 0
+        or time() - ${lastSchedule} > 6 * 3600 and kube_cronjob_status_active > 0)`,
       seconds: 10,
       severity: "warning",
       summary: "The last run of {cronjob} failed, or has not ended in six hours",
@@ -130,7 +133,7 @@ export const alerts = (brokers: number) =>
       remedy: "kubectl describe cronjob -n openstack backup-points",
     },
     ExporterDown: {
-      expr: `max by (job) (up{job=~"api|database|kubernetes|openstack|ovn|volumes"}) == 0 or absent(up{job="kubernetes"})
+      expr: `max by (job) (up{job=~"api|database|gateway|kubernetes|openstack|ovn|volumes"}) == 0 or absent(up{job="kubernetes"})
         or max by (job, service) (openstack_query_success) == 0`,
       seconds: 60,
       severity: "warning",
@@ -179,6 +182,13 @@ export const alerts = (brokers: number) =>
       severity: "critical",
       summary: "No pod of {daemonset} is ready, or no node matches its selector",
       remedy: "kubectl describe daemonset -n {namespace} {daemonset}",
+    },
+    OvnNorthdStalled: {
+      expr: "max(ovn_northd_lag) > 0",
+      seconds: 30,
+      severity: "critical",
+      summary: "ovn-northd does not pass network changes on to the nodes",
+      remedy: "kubectl logs -n openstack deployment/ovn-northd",
     },
   }) satisfies Record<string, Alert>;
 

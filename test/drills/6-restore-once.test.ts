@@ -73,8 +73,8 @@ test("A backup is restored by an update, which leaves its Job in the stack", asy
 
 test("The fernet, credential and Barbican keys are rotated after the restore", async () => {
   const restored = await readKeys();
-  // Twice each, so that the primary keys are in no backup.
-  for (const [index, kind] of ["fernet", "fernet", "credential", "credential"].entries()) {
+  // Until the primary keys are in no backup, and a credential key of the backup is dropped.
+  for (const [index, kind] of ["fernet", "fernet", "credential", "credential", "credential"].entries()) {
     await startJob(`keystone-${kind}-rotate`, `rotate-${index + 1}`);
     await kubectl(
       "wait",

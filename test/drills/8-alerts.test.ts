@@ -76,6 +76,9 @@ const diskLimit = (size: string) =>
 const suspend = (suspend: boolean) =>
   inCloud("patch", "cronjob", "backup-points", "-p", JSON.stringify({ spec: { suspend } }));
 
+const northd = (command: string) =>
+  inCloud("exec", "deployment/ovn-northd", "--", "ovs-appctl", "--target=/run/ovn/northd.ctl", command);
+
 /** Faults of one round hide nothing of each other. */
 const rounds: Record<string, Fault[]> = {
   "Parts of the cloud fail": [
@@ -94,6 +97,7 @@ const rounds: Record<string, Fault[]> = {
       mend: () => sql("SET GLOBAL max_connections = 600"),
     },
     { alerts: ["QueueBlocksPublishers"], act: () => diskLimit("100000GB"), mend: () => diskLimit("204MiB") },
+    { alerts: ["OvnNorthdStalled"], act: () => northd("pause"), mend: () => northd("resume") },
     { alerts: ["RestorePointOverdue"], act: () => suspend(true), mend: () => suspend(false) },
     {
       alerts: ["CronJobFailed"],

@@ -108,6 +108,18 @@ test("A compute node that was added since keeps its service, in the restored ver
   assert.deepEqual(services, ["added\t66", "old\t66"]);
 });
 
+test("The image of an instance that has been shelved since is recorded, also through a second restore", async () => {
+  const same = "('same', 'shelved_image_id', 'earlier', 0)";
+  const images = await nova({
+    restored: `${instances} ('shelved', 'a', 0), ('again', 'a', 0), ('same', NULL, 0); ${reasons} ${same}`,
+    live: `${reasons} ${same}, ('shelved', 'shelved_image_id', 'new', 0), ('created', 'shelved_image_id', 'other', 0),
+      ('again', 'shelved_image_id:recorded', 'recorded', 0)`,
+    query:
+      "SELECT instance_uuid, value FROM instance_system_metadata WHERE `key` LIKE 'shelved_image_id:%' ORDER BY 1",
+  });
+  assert.deepEqual(images, ["again\trecorded", "shelved\tnew"]);
+});
+
 test("Compute nodes stay drained, undrained or forced down", async () => {
   const insert = "INSERT services (host, disabled, disabled_reason, forced_down, `binary`, deleted) VALUES";
   const rows = (...fields) => `${insert} ${fields.map((one) => `(${one}, 'nova-compute', 0)`).join()}`;
@@ -214,7 +226,7 @@ test("An archive policy keeps its current retention", async () => {
   assert.deepEqual(definitions, ['[{"points": 365}]']);
 });
 
-const cinder = (rows) => safeguard("cinder", ["volumes", "quota_usages"], rows);
+const cinder = (rows) => safeguard("cinder", ["volumes", "quota_usages", "volume_admin_metadata"], rows);
 
 test("A volume that has grown since keeps its size, and its project's usage is recounted", async () => {
   const volumes = (grown, same) =>
@@ -225,6 +237,18 @@ test("A volume that has grown since keeps its size, and its project's usage is r
     query: "SELECT size, until_refresh FROM volumes JOIN quota_usages USING (project_id) ORDER BY project_id",
   });
   assert.deepEqual(sizes, ["100\t1", "5\tNULL"]);
+});
+
+test("The file of a volume that has been migrated since is recorded, also through a second restore", async () => {
+  const volumes = (moved) =>
+    `INSERT volumes (id, _name_id, deleted) VALUES ('moved', ${moved}, 0), ('again', NULL, 0), ('same', 'earlier', 0)`;
+  const files = await cinder({
+    restored: volumes("NULL"),
+    live: `${volumes("'new'")};
+      INSERT volume_admin_metadata (volume_id, \`key\`, value, deleted) VALUES ('again', 'name_id_after_backup', 'recorded', 0)`,
+    query: "SELECT volume_id, value FROM volume_admin_metadata ORDER BY 1",
+  });
+  assert.deepEqual(files, ["again\trecorded", "moved\tnew"]);
 });
 
 test("The deletion of a volume is resumed unless it has failed", async () => {

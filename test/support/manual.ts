@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { project } from "../../lib/paths";
-import { run } from "../../lib/run";
+import { attempt } from "../../lib/run";
 import { stackFolder } from "./stack-copy";
 
 /** All Markdown files, from the project's root. */
@@ -32,12 +32,16 @@ export function blockWith(page: string, text: string): string {
 }
 
 /** Runs commands of the manual in one shell, beside the stack files, and returns their output. */
-export const follow = (...commands: string[]): Promise<string> =>
-  run("bash", ["-ec", commands.join("\n")], {
+export async function follow(...commands: string[]): Promise<string> {
+  const { code, stdout, stderr } = await attempt("bash", ["-ec", commands.join("\n")], {
     cwd: stackFolder,
     env: { PULUMI_SKIP_CONFIRMATIONS: "true", PULUMI_SKIP_CHECKPOINTS: "true" },
     timeout: 1800,
   });
+  // All of the output: Pulumi prints a resource's error before the stack's warnings.
+  assert.equal(code, 0, [...commands, stdout, stderr].join("\n"));
+  return stdout;
+}
 
 /** Every YAML block of the manual, as the `config` of a stack file. */
 export const yamlExamples = () =>

@@ -49,7 +49,7 @@ def merge(name: str, restored: Data, other: Data) -> Data:
 
 
 def merge_repositories(restored: Data, other: Data) -> Data:
-    """Keeps the staged and primary keys of `other`. The next rotation re-encrypts all credentials and drops the surplus."""
+    """Keeps the staged and primary keys of `other`. Rotations re-encrypt all credentials and drop the surplus."""
     missing = [restored[number] for number in sorted(restored, key=int) if restored[number] not in other.values()]
     if not missing:
         return other

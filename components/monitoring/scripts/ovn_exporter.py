@@ -43,6 +43,12 @@ def request_heartbeat(northbound: str) -> None:
     call("transact", northbound, "OVN_Northbound", [increment])
 
 
+def northd_lag(northbound: str) -> int:
+    """Heartbeats that have not reached the southbound database. Agents cannot miss these, so they look up."""
+    [[counters]] = select(northbound, "OVN_Northbound", ["NB_Global"], ["nb_cfg", "sb_cfg"])
+    return counters["nb_cfg"] - counters["sb_cfg"]
+
+
 def agents(southbound: str) -> dict[str, int]:
     """As in Neutron, an agent may be one heartbeat behind."""
     [[current]] = select(southbound, "OVN_Southbound", ["SB_Global"], ["nb_cfg"])
@@ -67,6 +73,7 @@ def metrics(target: str) -> dict[str, int]:
             for table, rows in zip(tables, select(target, state["name"], tables, ["_uuid"]), strict=True):
                 found[f'ovn_table_rows{{table="{table}"}}'] = len(rows)
             if state["name"] == "OVN_Northbound":
+                found["ovn_northd_lag"] = northd_lag(target)
                 request_heartbeat(target)
             else:
                 found |= agents(target)

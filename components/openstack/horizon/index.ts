@@ -156,8 +156,8 @@ export function horizon({
       `--static-map=/static=${files}`,
       // A browser on a slow line takes its files without a thread of the dashboard's.
       "--offload-threads=1",
-      // An image that a browser uploads goes through here: with Glance itself only browsers that CORS lets in may speak.
-      "--route=^/api/(glance/images/$|swift/containers/[^/]+/object/) harakiri:3600",
+      // Browsers transfer images and objects through here. A route cannot raise the limit for these alone: it only starts a second timer.
+      "--harakiri=3600",
       refuseLargerUploads(maxUploadSize),
       // By default, a client that stalls for 4 s loses its transfer.
       "--socket-timeout=60",

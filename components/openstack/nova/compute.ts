@@ -248,9 +248,13 @@ export function computeOptions(compute: Compute): { DEFAULT: Groups[string] } {
         // MiB of translated code that each emulated server keeps: by default it is as much again as a small one has.
         ...(compute.virtType === "auto" || compute.virtType === "qemu" ? { tb_cache_size: 32 } : {}),
         connection_uri: `qemu+unix:///system?socket=${socket}`,
+        // By default, a q35 instance can attach only one or two more volumes or ports.
+        num_pcie_ports: 16,
         ...(serversMove(compute) ? migrationOptions : {}),
         ...(compute.cephDisks && diskOptions(compute.cephDisks)),
       },
+      // Nova's own comparison can refuse identical nodes (bug 2039803). libvirt still checks.
+      workarounds: { skip_cpu_compare_on_dest: true },
       os_vif_ovs: { ovsdb_connection: "unix:/run/openvswitch/db.sock" },
     },
   })["nova.conf"];

@@ -56,6 +56,7 @@ const compute: OwnGroups = {
       "vif_plugging_is_fatal",
       "vif_plugging_timeout",
     ],
+    workarounds: ["skip_cpu_compare_on_dest"],
   },
 };
 

@@ -24,6 +24,7 @@ class Projects:
             elif self.matches(found, wanted):
                 continue
             elif MARK in found["tags"]:
+                self.plan.refusals += self.below_usage(found, wanted["quotas"].get("volume", {}))
                 self.plan.add(f"update project {name}", self.update, found, wanted)
             else:
                 self.plan.refusals.append(
@@ -38,14 +39,27 @@ class Projects:
                 return False
         return (found["description"] or "") == wanted["description"]
 
+    def below_usage(self, found: Json, limits: Json) -> list[str]:
+        """Cinder refuses such a quota. Nova and Neutron can be forced to accept it."""
+        quotas = self.cloud.volume.get(f"/os-quota-sets/{found['id']}", usage=True)["quota_set"] if limits else {}
+        usage = {name: quotas[name]["in_use"] + quotas[name]["reserved"] for name in limits.keys() & quotas.keys()}
+        return [
+            f"project {found['name']}: its volume quota {name} is below the {used} in use; fix: raise it, or free some first"
+            for name, used in sorted(usage.items())
+            if 0 <= limits[name] < used
+        ]
+
     def create(self, name: str, wanted: Json) -> None:
         fields = {"name": name, "domain_id": "default", "tags": [MARK]}
         self.update(self.cloud.identity.create("/projects", "project", fields), wanted)
 
     def update(self, found: Json, wanted: Json) -> None:
-        body = {"project": {"description": wanted["description"]}}
-        self.cloud.identity.request("PATCH", f"/projects/{found['id']}", json=body)
+        # Keystone refuses every change of an immutable project, even to the same value.
+        if (found["description"] or "") != wanted["description"]:
+            body = {"project": {"description": wanted["description"]}}
+            self.cloud.identity.request("PATCH", f"/projects/{found['id']}", json=body)
         for api, limits in wanted["quotas"].items():
             path, key = QUOTAS[api]
+            force = {} if api == "volume" else {"force": True}
             if limits:
-                getattr(self.cloud, api).put(f"{path}/{found['id']}", {key: limits})
+                getattr(self.cloud, api).put(f"{path}/{found['id']}", {key: limits | force})

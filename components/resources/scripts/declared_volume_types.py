@@ -1,7 +1,9 @@
 """Volume types."""
 
+import json
+
 from cloud_apis import ApiError, Json
-from declared_kind import INCOMPLETE, MARK, Kind, set_extra_specs, strings
+from declared_kind import INCOMPLETE, MARK, Kind, Refused, set_extra_specs, strings
 
 LUKS = {"provider": "luks", "cipher": "aes-xts-plain64", "key_size": 256, "control_location": "front-end"}
 
@@ -22,6 +24,13 @@ class VolumeTypes(Kind):
     def wanted(self, declared: Json) -> Json:
         fields = {key: declared[key] for key in ("backend", "description", "encrypted")}
         return fields | {"extra_specs": strings(declared["extraSpecs"])}
+
+    def validate(self, found: Json | None, wanted: Json) -> None:
+        if found and found["extra_specs"] != wanted["extra_specs"] and self.in_use(found):
+            raise Refused(
+                "is in use, so its extra specs cannot change; "
+                f"fix: declare them as they are, {json.dumps(found['extra_specs'])}, or choose another name"
+            )
 
     def create(self, wanted: Json) -> None:
         # The scheduler ignores the mark, as it does all keys with an unknown scope.

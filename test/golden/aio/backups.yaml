@@ -366,7 +366,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-dba8c895e16c
+                      name: backup-direct-restore-programs-ada4800900fc
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -527,7 +527,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-c941726def76
+                      name: backup-drill-programs-811791e1ee1f
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -707,7 +707,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-94701bf7ac9e
+                      name: backup-before-programs-32d95451face
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -715,7 +715,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-7a7a28f6f7b6
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-32598dbd7f68
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -727,7 +727,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-7a7a28f6f7b6
+  name: backup-before-32598dbd7f68
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -879,7 +879,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-94701bf7ac9e
+                  name: backup-before-programs-32d95451face
         - emptyDir: {}
           name: work
 ---
@@ -975,7 +975,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-94701bf7ac9e
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-32d95451face
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -1326,7 +1326,7 @@ data:
 
 
     def merge_repositories(restored: Data, other: Data) -> Data:
-        """Keeps the staged and primary keys of `other`. The next rotation re-encrypts all credentials and drops the surplus."""
+        """Keeps the staged and primary keys of `other`. Rotations re-encrypt all credentials and drop the surplus."""
         missing = [restored[number] for number in sorted(restored, key=int) if restored[number] not in other.values()]
         if not missing:
             return other
@@ -2332,10 +2332,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-94701bf7ac9e
+  name: backup-before-programs-32d95451face
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-dba8c895e16c
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-ada4800900fc
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -2714,7 +2714,7 @@ data:
 
 
     def merge_repositories(restored: Data, other: Data) -> Data:
-        """Keeps the staged and primary keys of `other`. The next rotation re-encrypts all credentials and drops the surplus."""
+        """Keeps the staged and primary keys of `other`. Rotations re-encrypt all credentials and drop the surplus."""
         missing = [restored[number] for number in sorted(restored, key=int) if restored[number] not in other.values()]
         if not missing:
             return other
@@ -3320,6 +3320,15 @@ data:
     UPDATE volumes AS restored JOIN cinder.volumes AS live USING (id, deleted)
     SET restored.status = 'available'
     WHERE restored.status = 'deleting' AND live.status <> 'deleting';
+
+    -- A volume that has been migrated or retyped since is stored under a new ID. With this record, `genestack orphans` keeps that file.
+    INSERT volume_admin_metadata (volume_id, `key`, value, deleted)
+    SELECT id, 'name_id_after_backup', name_id, FALSE
+    FROM volumes JOIN (
+      SELECT id, _name_id AS name_id FROM cinder.volumes WHERE NOT deleted
+      UNION SELECT volume_id, value FROM cinder.volume_admin_metadata WHERE NOT deleted AND `key` = 'name_id_after_backup'
+    ) AS live USING (id)
+    WHERE name_id <> COALESCE(_name_id, id) AND name_id NOT IN (SELECT value FROM volume_admin_metadata WHERE `key` = 'name_id_after_backup');
   dump-databases.sh: |
     #!/bin/bash
     # Writes all databases of the cloud into a folder, as they were at one moment, and beside them their names, sizes and
@@ -3619,6 +3628,14 @@ data:
 
     -- If such a node had been removed before, Nova undeletes its record, and discovers it again only without this mark.
     UPDATE compute_nodes SET mapped = 0 WHERE deleted <> 0;
+
+    -- The image of an instance that has been shelved since is its only disk. With this record, `genestack orphans` keeps it.
+    INSERT instance_system_metadata (instance_uuid, `key`, value, deleted)
+    SELECT DISTINCT instance_uuid, CONCAT('shelved_image_id:', value), value, 0
+    FROM nova.instance_system_metadata AS live JOIN instances ON instance_uuid = uuid
+    WHERE live.`key` LIKE 'shelved_image_id%' AND instances.deleted = 0 AND NOT EXISTS (
+      SELECT * FROM instance_system_metadata AS restored WHERE restored.instance_uuid = live.instance_uuid AND restored.value = live.value
+    );
   replay-log.sh: |
     #!/bin/bash
     # Replaces the dump in a folder by one with its log applied. Runs under scratch-server.sh.
@@ -3998,10 +4015,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-dba8c895e16c
+  name: backup-direct-restore-programs-ada4800900fc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-c941726def76
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-811791e1ee1f
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4380,7 +4397,7 @@ data:
 
 
     def merge_repositories(restored: Data, other: Data) -> Data:
-        """Keeps the staged and primary keys of `other`. The next rotation re-encrypts all credentials and drops the surplus."""
+        """Keeps the staged and primary keys of `other`. Rotations re-encrypt all credentials and drop the surplus."""
         missing = [restored[number] for number in sorted(restored, key=int) if restored[number] not in other.values()]
         if not missing:
             return other
@@ -5552,7 +5569,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-c941726def76
+  name: backup-drill-programs-811791e1ee1f
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4

@@ -56,7 +56,7 @@ spec:
             - --log-x-forwarded-for
             - --static-map=/static=/var/lib/horizon/static
             - --offload-threads=1
-            - --route=^/api/(glance/images/$|swift/containers/[^/]+/object/) harakiri:3600
+            - --harakiri=3600
             - --route-if=ishigher:${CONTENT_LENGTH};17179869184 return:413
             - --socket-timeout=60
             - --set=application=openstack_dashboard.wsgi:application=

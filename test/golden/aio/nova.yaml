@@ -444,7 +444,7 @@ spec:
               - configMap:
                   name: nova-conf-5fe3d990d9e7
               - configMap:
-                  name: nova-compute-conf-80ce0de2fe2e
+                  name: nova-compute-conf-1002300cf124
         - hostPath:
             path: /dev
             type: DirectoryOrCreate
@@ -4970,7 +4970,7 @@ metadata:
   name: nova-cells-py-3bd87469865a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-conf-80ce0de2fe2e
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-conf-1002300cf124
 apiVersion: v1
 data:
   nova-compute.conf: |
@@ -4982,9 +4982,13 @@ data:
     [libvirt]
     tb_cache_size = 32
     connection_uri = qemu+unix:///system?socket=/run/libvirt/libvirt-sock
+    num_pcie_ports = 16
 
     [os_vif_ovs]
     ovsdb_connection = unix:/run/openvswitch/db.sock
+
+    [workarounds]
+    skip_cpu_compare_on_dest = true
 immutable: true
 kind: ConfigMap
 metadata:
@@ -4994,7 +4998,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-conf-80ce0de2fe2e
+  name: nova-compute-conf-1002300cf124
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-d3ee0574c85d

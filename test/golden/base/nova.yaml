@@ -490,7 +490,7 @@ spec:
               - configMap:
                   name: nova-conf-e92c04587a48
               - configMap:
-                  name: nova-compute-conf-40bb831b81ab
+                  name: nova-compute-conf-58303d00dbb3
         - hostPath:
             path: /dev
             type: DirectoryOrCreate
@@ -5054,7 +5054,7 @@ metadata:
   name: nova-cells-py-3bd87469865a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-conf-40bb831b81ab
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-conf-58303d00dbb3
 apiVersion: v1
 data:
   nova-compute.conf: |
@@ -5066,12 +5066,16 @@ data:
     [libvirt]
     virt_type = kvm
     connection_uri = qemu+unix:///system?socket=/run/libvirt/libvirt-sock
+    num_pcie_ports = 16
     live_migration_scheme = tls
     live_migration_with_native_tls = true
     live_migration_permit_auto_converge = true
 
     [os_vif_ovs]
     ovsdb_connection = unix:/run/openvswitch/db.sock
+
+    [workarounds]
+    skip_cpu_compare_on_dest = true
 immutable: true
 kind: ConfigMap
 metadata:
@@ -5081,7 +5085,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-conf-40bb831b81ab
+  name: nova-compute-conf-58303d00dbb3
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-8e516edbac28

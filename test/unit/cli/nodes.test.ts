@@ -59,6 +59,7 @@ test("On a node that is down, evacuation is advised only where Nova accepts it a
   assert.match(blocker({ status: "SHUTOFF" }), /power the node off and evacuate/);
   assert.match(blocker({ status: "SUSPENDED", blocker: "resume it" }), /set the instance's state to error/);
   assert.match(blocker({ status: "VERIFY_RESIZE", isOnNode: false }), /give up the instance's migration/);
+  assert.match(blocker({ isBound: true }), /affinity group first/);
   assert.match(blocker({ hasMoved: true, blocker: "it has moved" }), /\(ACTIVE\): it has moved$/);
 });
 

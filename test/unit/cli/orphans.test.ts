@@ -32,6 +32,7 @@ class Engine:
     def connect(self): return contextlib.nullcontext(self)
     def execute(self, query):
         if "host" in query: return json.load(open("hosts.json")).items()
+        if "metadata" in query: return json.load(open("owners.json")).items()
         rows = Result([id] for id in open("records").read().split())
         if "images" in query and os.path.exists("records.next"): os.rename("records.next", "records")
         return rows
@@ -94,6 +95,7 @@ beforeEach(() => {
   for (const [file, text] of Object.entries(stubs)) write(file, text);
   write("pods.json", JSON.stringify({ items: pods }));
   write("lease.json");
+  write("owners.json", "{}");
   write("records", id(0));
   write("hosts.json", JSON.stringify({ [id(0)]: "one" }));
   process.env.PATH = `${folder}:${PATH}`;
@@ -176,6 +178,38 @@ test("Without a node or a database, nothing that depends on it is removed", { sk
   const { out } = await run("orphans", "--remove", "--yes");
   assert.match(out, /kept: may be attached.*Not inspected:.*node two: .*node three: .*instances: /s);
   assert.deepEqual([filesIn("one").length, filesIn("volumes").length], [1, 1]);
+});
+
+test("The only copy of a shelved instance or a migrated volume is kept", { skip }, async () => {
+  write("owners.json", JSON.stringify({ [id(1)]: id(0), [id(2)]: id(0) }));
+  write(`volumes/volume-${id(1)}`);
+  write(`glance/images/${id(2)}`);
+  const { out } = await run("orphans", "--remove", "--yes");
+  assert.match(out, /kept: the data of volume .*kept: the disk of shelved instance /s);
+  write("conductor.down");
+  assert.match(
+    (await run("orphans", "--remove", "--yes")).out,
+    /kept: may be the disk of a shelved instance/,
+  );
+  assert.deepEqual([filesIn("volumes").length, filesIn("glance/images").length], [1, 1]);
+});
+
+test("Volumes are kept while Nova has instances on a node without pods", { skip }, async () => {
+  write(
+    "pods.json",
+    JSON.stringify({ items: pods.filter(({ metadata }) => !["one", "two"].includes(metadata.name)) }),
+  );
+  write(
+    "hosts.json",
+    JSON.stringify({ [id(0)]: "unlabeled", [id(1)]: "nova-compute-ironic-0", [id(3)]: null }),
+  );
+  write(`volumes/volume-${id(2)}`);
+  const { orphans, notInspected } = JSON.parse((await run("orphans", "--remove", "--yes", "--json")).out);
+  assert.match(orphans[0].keep, /may be attached/);
+  assert.deepEqual(
+    notInspected.filter((line) => line.startsWith("node")),
+    ["node unlabeled: it has no nova-compute pod"],
+  );
 });
 
 test("What gets a record after it was listed is not removed", { skip }, async () => {

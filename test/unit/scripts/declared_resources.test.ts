@@ -156,3 +156,42 @@ test("An aggregate whose creation was interrupted does not block the next run", 
   const steps = await plan("Aggregates", { rack: { availabilityZone: "az1", metadata: {} } }, { aggregates });
   assert.deepEqual(steps.slice(0, 2), [`delete aggregate ${aggregate.name}`, "create aggregate rack"]);
 });
+
+test("The extra specs of a volume type cannot change while it has volumes", async () => {
+  const code = `
+import declared_kind, declared_volume_types
+def outcome(volumes):
+    cloud, plan = MagicMock(), declared_kind.Plan()
+    specs = {"${mark}": "true", "volume_backend_name": "ceph", "multiattach": "<is> True"}
+    cloud.volume.list.return_value = [{"id": "t", "name": "ssd", "description": "", "extra_specs": specs}]
+    cloud.volume.get = lambda path, **_: {"volumes": volumes} if path == "/volumes" else {}
+    declared = {"backend": "ceph", "description": "", "encrypted": False, "extraSpecs": {}}
+    declared_volume_types.VolumeTypes(cloud, plan).compare({"ssd": declared})
+    return [title for title, _ in plan.steps] + plan.refusals
+print(json.dumps(outcome([]) + outcome([{}])))`;
+  const [unused, used] = (await withStubs(["keystoneauth1.session"], code)) as string[];
+  assert.equal(unused, "update volume type ssd");
+  assert.match(
+    used!,
+    /extra specs cannot change; fix: declare them as they are, {"multiattach": "<is> True"}/,
+  );
+});
+
+test("A quota below its usage is forced, or refused in the plan for Cinder", async () => {
+  const code = `
+import declared_kind, declared_projects
+cloud, plan = MagicMock(), declared_kind.Plan()
+cloud.identity.get.return_value = {"projects": [{"id": "p", "name": "lab", "description": "", "tags": ["${mark}"]}]}
+cloud.compute.get.return_value = {"quota_set": {"cores": 400}}
+usage = {"in_use": 9, "reserved": 2}
+cloud.volume.get.return_value = {"quota_set": {"volumes": usage, "snapshots": usage, "gigabytes": usage}}
+quotas = {"compute": {"cores": 200}, "volume": {"volumes": 10, "snapshots": -1, "gigabytes": 11}}
+declared_projects.Projects(cloud, plan).compare({"lab": {"description": "", "quotas": quotas}})
+plan.steps[0][1]()
+print(json.dumps([plan.refusals, cloud.compute.put.call_args.args[1], cloud.identity.request.called]))`;
+  assert.deepEqual(await withStubs(["keystoneauth1.session"], code), [
+    ["project lab: its volume quota volumes is below the 11 in use; fix: raise it, or free some first"],
+    { quota_set: { cores: 200, force: true } },
+    false,
+  ]);
+});

@@ -6,6 +6,7 @@ Usage: rating_prices.py CONFIGURATION REGION PRICES    (a file: metric -> cost, 
 import json
 import re
 import sys
+import time
 
 import own_user
 from keystoneauth1.adapter import Adapter
@@ -26,15 +27,42 @@ def ensure(rating: Adapter, kind: str, name: str, **parent: str) -> str:
 
 def set_cost(rating: Adapter, cost: float, value: str = "", **parent: str) -> None:
     """The one price of a service, or of a value of a field."""
-    wanted = {"type": "flat", "cost": cost, "value": value, **parent}
-    for mapping in rating.get(f"{HASHMAP}/mappings", params=parent).json()["mappings"]:
-        if (mapping["value"] or "") != value or mapping["group_id"] or mapping["tenant_id"]:
-            continue
-        if float(mapping["cost"]) != cost:
-            # It answers with a redirection to what has changed.
-            rating.put(f"{HASHMAP}/mappings/{mapping['mapping_id']}", json=wanted, redirect=False)
+    wanted = {"type": "flat", "cost": cost, **({"value": value} if value else {}), **parent}
+    mappings = [
+        mapping
+        for mapping in rating.get(f"{HASHMAP}/mappings", params=parent).json()["mappings"]
+        if (mapping["value"] or "") == value and not mapping["group_id"] and not mapping["tenant_id"]
+    ]
+    # From 2025.2, a mapping has a start and may have an end. Once it has started, only its end can be set.
+    current = next((mapping for mapping in mappings if not mapping.get("end")), None)
+    start = max((mapping["end"] for mapping in mappings if mapping.get("end")), default=None)
+    if current and float(current["cost"]) == cost:
         return
-    rating.post(f"{HASHMAP}/mappings", json={key: text for key, text in wanted.items() if text != ""})
+    if current and not has_started(current):
+        update(rating, current, {"value": value, **wanted})
+        return
+    if current:
+        # Not deleted: the hours that are yet to be rated would be free.
+        start = from_now(seconds=60)
+        update(rating, current, {"type": current["type"], "cost": current["cost"], "end": start})
+    if start:
+        rating.post(f"{HASHMAP}/mappings", params={"force": "true"}, json={**wanted, "start": start})
+    else:
+        rating.post(f"{HASHMAP}/mappings", json=wanted)
+
+
+def from_now(seconds: int) -> str:
+    """In the API's format. Its pods run in UTC."""
+    return time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(time.time() + seconds))
+
+
+def has_started(mapping: dict) -> bool:
+    return bool(mapping.get("start")) and mapping["start"][:19] <= from_now(seconds=0)
+
+
+def update(rating: Adapter, mapping: dict, fields: dict) -> None:
+    # The response is a redirect to the mapping.
+    rating.put(f"{HASHMAP}/mappings/{mapping['mapping_id']}", json=fields, redirect=False)
 
 
 def with_type_names(costs: dict[str, float], cinder: Adapter) -> dict[str, float]:

@@ -75,3 +75,11 @@ WHERE deleted = 0 AND `binary` = 'nova-compute' AND NOT EXISTS (
 
 -- If such a node had been removed before, Nova undeletes its record, and discovers it again only without this mark.
 UPDATE compute_nodes SET mapped = 0 WHERE deleted <> 0;
+
+-- The image of an instance that has been shelved since is its only disk. With this record, `genestack orphans` keeps it.
+INSERT instance_system_metadata (instance_uuid, `key`, value, deleted)
+SELECT DISTINCT instance_uuid, CONCAT('shelved_image_id:', value), value, 0
+FROM nova.instance_system_metadata AS live JOIN instances ON instance_uuid = uuid
+WHERE live.`key` LIKE 'shelved_image_id%' AND instances.deleted = 0 AND NOT EXISTS (
+  SELECT * FROM instance_system_metadata AS restored WHERE restored.instance_uuid = live.instance_uuid AND restored.value = live.value
+);
