@@ -13,7 +13,7 @@ import { type OvnReplica, readOvnReplicas } from "./ovn";
 import { customItems, items, json } from "./read";
 import { readSecrets, type Secrets } from "./secrets";
 import { readSiteGateway, type SiteGateway, usesSiteGateway } from "./site-gateway";
-import { isMigration, type Migration, migrationsOf } from "./tables";
+import { isMigration, type Migration, migrationsOf, withDeletedMigrations } from "./tables";
 
 /** What there is on a cluster before anything is applied to it. */
 export interface Cluster {
@@ -177,7 +177,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     certificates,
     pendingCertificates: pending,
     secrets,
-    migrations: migrationsOf(jobs.filter(isMigration)),
+    migrations: withDeletedMigrations(migrationsOf(jobs.filter(isMigration)), workloads.flat()),
     daemonSets: daemonSets.filter(({ metadata }) => metadata.namespace === "openstack"),
     workloads: workloads.flat(),
     servers,

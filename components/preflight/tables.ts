@@ -4,6 +4,7 @@ import { releaseOf } from "../../settings/images";
 import type { Settings } from "../../settings/schema";
 import type { KubeObject } from "../chart";
 import type { Finding } from "./finding";
+import { lastApplied } from "./last-applied";
 
 /** Which release has brought a service's tables to what it reads, and when: 20261222T093000Z. */
 export interface Migration {
@@ -63,6 +64,20 @@ export const migrationsOf = (jobs: KubeObject[]): Migration[] =>
     };
     return [completed ? migration : { ...migration, unfinished: true }];
   });
+
+/**
+ * Adds the migrations whose Jobs somebody has deleted, such as a cleanup controller. Every service with a database has an API, which
+ * gets a release only after its migration.
+ */
+export function withDeletedMigrations(known: Migration[], workloads: KubeObject[]): Migration[] {
+  const apis = workloads.filter((workload) => componentOf(workload) === "api");
+  const deleted = apis.flatMap((api): Migration[] => {
+    const [service, release, applied] = [serviceOfJob(api), releaseOfJob(api), lastApplied(api)];
+    if (!release || !applied || known.some((one) => one.service === service && !one.unfinished)) return [];
+    return [{ service, release, ended: applied.replace(/[-:]/g, "") }];
+  });
+  return [...known, ...deleted];
+}
 
 /** Tables do not go back, and an older release's migration would fail again and again. */
 export function checkTables(migrations: Migration[], settings: Settings): Finding[] {

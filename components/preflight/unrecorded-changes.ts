@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { identity, isWorkloadType, type KubeObject } from "../chart/object";
 import { isServerType } from "../chart/servers";
+import { lastApplied } from "./last-applied";
 
 /** The label's value is the time of the unrecorded change that an update has overwritten. */
 const REAPPLIED_AFTER = "genestack.io/reapplied-after";
@@ -47,14 +48,4 @@ function markerOf(object: KubeObject, objects: Objects): string | undefined {
   const unrecorded = unrecordedVersion(object, objects);
   if (unrecorded) return lastApplied(unrecorded)!.replaceAll(":", "");
   return (find(objects.live, object) ?? find(objects.recorded, object))?.metadata.labels?.[REAPPLIED_AFTER];
-}
-
-/** When Pulumi last changed the object. Autoscalers, operators and kubectl raise its generation too, but as other field managers. */
-function lastApplied({ metadata }: KubeObject): string | undefined {
-  const entries: { manager: string; time: string }[] = metadata.managedFields ?? [];
-  const own = entries.filter(({ manager }) => manager.startsWith("pulumi-kubernetes"));
-  return own
-    .map(({ time }) => time)
-    .sort()
-    .at(-1);
 }

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
 import type { KubeObject } from "../../components/chart";
+import { componentOf, isMigration, serviceOfJob } from "../../components/preflight/tables";
 import {
   goldenObjects,
   ovnObjects,
@@ -299,6 +300,15 @@ for (const stack of stacks) {
       assert.equal(budget!.spec.minAvailable, selected.length, object.metadata.name);
       assert.equal(spec.terminationGracePeriodSeconds, 300, object.metadata.name);
     }
+  });
+
+  test(`${stack}: a service with a migration has an API, which tells its release once the Job is deleted`, () => {
+    const services = (wanted: (object: KubeObject) => boolean) =>
+      new Set(objects.filter(wanted).map(serviceOfJob));
+    assert.deepEqual(
+      services((object) => object.kind === "Deployment" && componentOf(object) === "api"),
+      services((object) => object.kind === "Job" && isMigration(object)),
+    );
   });
 
   test(`${stack}: whatever a pod refers to is there`, () => {

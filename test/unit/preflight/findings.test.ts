@@ -4,7 +4,7 @@ import type { KubeObject } from "../../../components/chart";
 import { type Cluster, type Finding, fixedVolumes } from "../../../components/preflight";
 import { findingsOn } from "../../../components/preflight/requirements";
 import { pendingCertificates } from "../../../components/preflight/cluster";
-import { migrationsOf } from "../../../components/preflight/tables";
+import { migrationsOf, withDeletedMigrations } from "../../../components/preflight/tables";
 import { footprints } from "../../../settings/footprints";
 import { cloudSettings } from "../../../settings/read";
 import { selfSigned } from "../../support/certificate";
@@ -467,4 +467,39 @@ test("Monitoring takes one Prometheus operator: that of the stack, or that of th
     remedies("another", true, false),
   ];
   assert.deepEqual(await Promise.all(fitting), ["", "", "", ""]);
+});
+
+test("Without its Jobs, a service is still neither downgraded nor upgraded by too many releases", async () => {
+  const workload = (service: string, component: string, release: string): KubeObject => ({
+    ...{ apiVersion: "apps/v1", kind: "Deployment" },
+    metadata: {
+      name: `${service}-${component}`,
+      labels: { "app.kubernetes.io/name": service, "app.kubernetes.io/component": component },
+      managedFields: [
+        { manager: "pulumi-kubernetes-0a1b2c3d", time: "2026-12-22T09:30:00Z" },
+        { manager: "kube-controller-manager", time: "2026-12-23T00:00:00Z" },
+      ],
+    },
+    spec: { template: { spec: { containers: [{ image: `registry.example.org/${service}:${release}` }] } } },
+  });
+  const workloads = [workload("nova", "api", "2025.1"), workload("horizon", "dashboard", "2026.1")];
+  const found = async (settings: Record<string, unknown>, ...known: Cluster["migrations"]) =>
+    (await findings({ migrations: withDeletedMigrations(known, workloads) }, settings)).map(
+      ({ what }) => what,
+    );
+  const downgrade = ["nova 2024.1 cannot read its database schema, which was migrated to 2025.1"];
+  const skip = ["nova cannot be upgraded from 2025.1 to 2026.2 in one step"];
+
+  assert.deepEqual(await found({ nova: { release: "2025.1" } }), []);
+  assert.deepEqual(await found({}), downgrade);
+  assert.deepEqual(await found({ nova: { release: "2026.2" } }), skip);
+  const failed = { service: "nova", release: "2026.1", ended: "20261224T000000Z", unfinished: true as const };
+  assert.deepEqual(await found({ nova: { release: "2026.2" } }, failed), skip);
+
+  // A rollback passes, but a restore that stayed in the stack file from before the upgrade does not.
+  const restore = (at: string) => ({ restore: { point: "20261222T091500Z", at } });
+  assert.deepEqual(await found(restore("20261222T100000Z")), []);
+  assert.deepEqual(await found(restore("20261222T092000Z")), downgrade);
+  // After a rollback's migration, the API may still have the newer release.
+  assert.deepEqual(await found({}, { service: "nova", release: "2024.1", ended: "20261224T000000Z" }), []);
 });
