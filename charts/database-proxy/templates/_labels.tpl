@@ -40,12 +40,16 @@ defaults
   log global
   timeout check 2s
   timeout connect 2s
-  timeout client 1h
-  timeout server 1h
+  # A migration's statement can be silent for hours. MariaDB itself closes idle sessions.
+  timeout client 24h
+  timeout server 24h
+  timeout client-fin 1h
   # A client waits while one server is given up for the next.
   retries 10
   option redispatch 1
   option clitcpka
+  # With IPVS, a Service forgets a connection that has been silent for 15 min.
+  clitcpka-idle 60s
   option srvtcpka
   srvtcpka-idle 5s
   srvtcpka-intvl 2s

@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/configuration: c12842abc7a441f9cd0f7558d005e1a402519e7753f6020ba8a427165878eaa3
+        checksum/configuration: 08ce3aed2c21e3adec41a940a076102f4b7408a77435f1196167dd34afcc50e1
       labels:
         app.kubernetes.io/component: proxy
         app.kubernetes.io/instance: database-proxy
@@ -118,12 +118,16 @@ data:
       log global
       timeout check 2s
       timeout connect 2s
-      timeout client 1h
-      timeout server 1h
+      # A migration's statement can be silent for hours. MariaDB itself closes idle sessions.
+      timeout client 24h
+      timeout server 24h
+      timeout client-fin 1h
       # A client waits while one server is given up for the next.
       retries 10
       option redispatch 1
       option clitcpka
+      # With IPVS, a Service forgets a connection that has been silent for 15 min.
+      clitcpka-idle 60s
       option srvtcpka
       srvtcpka-idle 5s
       srvtcpka-intvl 2s
