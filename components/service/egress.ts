@@ -1,3 +1,4 @@
+import { withoutHostBits } from "../../lib/cidr";
 import { apiPorts } from "../../releases/services";
 import { amqpPorts } from "../infrastructure/rabbitmq";
 import type { Egress, ServiceDescription, WebAccess } from "./description";
@@ -58,8 +59,11 @@ export function rulesOf(entry: Egress): Rules {
   if ("namespace" in entry) return [{ port: entry.port, namespace: entry.namespace }];
   // A rule without destinations would allow all of them.
   if (entry.cidrs.length === 0) return [];
-  return [{ port: entry.port, blocks: entry.cidrs.map((cidr) => ({ cidr })) }];
+  return [{ port: entry.port, blocks: entry.cidrs.map(blockOf) }];
 }
+
+/** From 1.36, Kubernetes refuses a CIDR with host bits. */
+const blockOf = (cidr: string): { cidr: string } => ({ cidr: withoutHostBits(cidr) });
 
 /** Private, carrier-grade NAT and link-local ranges: https://www.iana.org/assignments/iana-ipv4-special-registry */
 const notOnTheInternet = {
@@ -70,5 +74,5 @@ const notOnTheInternet = {
 const webServers = ({ private: ranges = [] }: WebAccess) => [
   { cidr: "0.0.0.0/0", except: notOnTheInternet.v4 },
   { cidr: "::/0", except: notOnTheInternet.v6 },
-  ...ranges.map((cidr) => ({ cidr })),
+  ...ranges.map(blockOf),
 ];

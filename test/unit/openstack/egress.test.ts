@@ -23,6 +23,13 @@ test("an entry is a port, a range, a port in address ranges or a port in a names
   );
 });
 
+test("A CIDR loses its host bits, which Kubernetes refuses", () => {
+  const cidrs = ["10.1.0.5/24", "10.1.0.5/32", "fd00::1/64", "0.0.0.0/0"];
+  const blocks = ["10.1.0.0/24", "10.1.0.5/32", "fd00::/64", "0.0.0.0/0"].map((cidr) => ({ cidr }));
+  assert.deepEqual(added({ egress: [{ port: 9000, cidrs }] }), [{ port: 9000, blocks }]);
+  assert.deepEqual(added({ web: { ports: [443], private: cidrs } })[0]!.blocks!.slice(2), blocks);
+});
+
 test("an empty list of address ranges opens nothing", () => {
   assert.deepEqual(added({ egress: [{ port: 9000, cidrs: [] }] }), []);
 });
