@@ -1,4 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
+import { parse as parseYaml } from "yaml";
 import { UserError } from "../../lib/error";
 import { refuseSwitchedContext } from "../../lib/kube-context";
 import { attempt, type RunResult } from "../../lib/run";
@@ -39,7 +40,7 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
     try {
       const original = readFileSync(file, "utf8");
       undo.push(() => writeFileSync(file, original));
-      if (!target.state) undo.push(await createStack(pulumi));
+      if (!target.state) undo.push(await createStack(pulumi, original));
       const edited = change.edit(readFileSync(file, "utf8"));
       const planned = moves ? withSetting(edited, moveSetting, target.cluster) : edited;
       const flags = moves ? ["--refresh", "--run-program"] : [];
@@ -90,8 +91,11 @@ function pulumiOn({ stack, state }: Target, passphrase: Record<string, string>):
 }
 
 /** Returns how to remove the stack again. */
-async function createStack(pulumi: Pulumi): Promise<() => Promise<unknown>> {
-  const { code, stderr } = await pulumi(["stack", "init", "--no-select"]);
+async function createStack(pulumi: Pulumi, stackFile: string): Promise<() => Promise<unknown>> {
+  // Without the flag, a file or bucket backend replaces the stack file's KMS or Vault key with a passphrase.
+  const { secretsprovider } = parseYaml(stackFile) ?? {};
+  const flags = secretsprovider ? [`--secrets-provider=${secretsprovider}`] : [];
+  const { code, stderr } = await pulumi(["stack", "init", "--no-select", ...flags]);
   if (code !== 0) throw new UserError("the stack cannot be created", { why: stderr.trim() });
   return () => pulumi(["stack", "rm", "--yes", "--preserve-config"]);
 }

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { appendFileSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { calls, cronJob, give, giveLines, point, settings, stackFile, useStubs } from "./stubs";
 import { run } from "./run";
@@ -134,6 +134,13 @@ test("Where there is no cloud yet, it begins with the data", async () => {
   assert.match(out, /^Cluster "dfw" has no cloud yet\./);
   assert.match(calls(), /^pulumi stack init --no-select --stack base [^]*^pulumi up .*--stack base/m);
   await assert.rejects(run("backup"), /no cloud with backups\n +fix: check KUBECONFIG, or run `pulumi up`/);
+});
+
+test("A stack whose state is lost is created with the secrets provider of its file", async () => {
+  for (const answer of ["cronjob", "workloads", "state"]) give(answer, "");
+  appendFileSync(stackFile(), "secretsprovider: hashivault://cloud\nencryptedkey: a2V5\n");
+  await run("restore", "20261222T011500Z", "--yes");
+  assert.match(calls(), /^pulumi stack init --no-select --secrets-provider=hashivault:\/\/cloud /m);
 });
 
 test("Nothing is touched without a name that is right and a word of consent", async () => {
