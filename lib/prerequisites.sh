@@ -15,7 +15,10 @@ iputils-ping mmdebstrap nftables openssh-client openssl procps runc skopeo socat
   ldap-server) packages="$packages slapd" ;;
   ceph-tests) packages="$packages mmdebstrap qemu-utils" ;;
   images) packages="$packages mmdebstrap" ;;
-  registry) packages="$packages skopeo" ;;
+  registry)
+    # Any skopeo will do, so that this works on other systems too.
+    if command -v skopeo >/dev/null; then exit 0; fi
+    packages="$packages skopeo" ;;
   registry-server) packages="$packages apache2-utils docker-registry skopeo" ;;
 esac
 

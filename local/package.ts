@@ -7,7 +7,8 @@ import { vendorCharts } from "./charts";
 
 /*
  * Fills dist, which is what a package has of the project: its program as JavaScript with types, the charts, and all else as
- * it lies here. npm runs this when it packs, or installs from git, and not when it installs a checkout's packages.
+ * it lies here. npm runs this when it packs, or installs from git, and not when it installs a checkout's packages, or
+ * when npx links the checkout.
  */
 
 const folders = ["charts", "cli", "components", "images", "lib", "releases", "settings"];
