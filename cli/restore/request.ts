@@ -1,6 +1,7 @@
 import { parse } from "yaml";
 import { jobsRestoreOf, type Restore, restoreName, restoreOf } from "../../components/backup/restore";
 import type { KubeObject } from "../../components/chart/object";
+import { isApi, isMigration } from "../../components/preflight/tables";
 import { serviceNames } from "../../settings/schema";
 import type { RestorePoint } from "../restore-points";
 import { restoreSetting, withSetting } from "../update/stack-file";
@@ -45,6 +46,7 @@ export function undoneServices(target: Target, request: Request): string[] | und
   const { origin } = request.backup ?? {};
   // Another cluster's backup has that cluster's passwords and schemas, however new it is.
   if (!origin || !target.state?.objects.some(({ metadata }) => metadata.uid === origin)) return undefined;
+  if (serviceNames.some((service) => lacksMigrationJob(target, service))) return undefined;
   const isRestored = (service: string): boolean => restoreOf(request, service) !== undefined;
   return serviceNames.filter((service) => {
     const jobs = jobsOf(target, service);
@@ -58,6 +60,11 @@ export function undoneServices(target: Target, request: Request): string[] | und
 
 const jobsOf = ({ state }: Target, service: string): KubeObject[] =>
   (state?.objects ?? []).filter((object) => object.kind === "Job" && labelOf(object, "name") === service);
+
+/** A refresh drops the Jobs that somebody has deleted, and with them the record of when they ran. */
+const lacksMigrationJob = (target: Target, service: string): boolean =>
+  (target.state?.objects ?? []).some((object) => isApi(object) && labelOf(object, "name") === service) &&
+  !jobsOf(target, service).some(isMigration);
 
 /** The synchronization of OVN belongs to a restore, and runs again with each one. */
 function isInBackup(job: KubeObject, moment: string): boolean {

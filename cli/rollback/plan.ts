@@ -1,6 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubeObject } from "../../components/chart/object";
-import { migrationsOf, releaseOfJob, serviceOfJob } from "../../components/preflight/tables";
+import {
+  migrationsOf,
+  releaseOfJob,
+  serviceOfJob,
+  withDeletedMigrations,
+} from "../../components/preflight/tables";
 import { UserError } from "../../lib/error";
 import { tablesOf } from "../../releases/tables";
 import type { RestorePoint } from "../restore-points";
@@ -41,6 +46,8 @@ export interface Evidence {
   backups: RestorePoint[];
   /** Migration Jobs, including those that failed or still run. */
   jobs: KubeObject[];
+  /** The stack's objects, whose APIs stand in for deleted Jobs. */
+  objects?: KubeObject[];
 }
 
 /** Those of the upgraded services whose databases have changed. */
@@ -49,8 +56,8 @@ export function newerSchemas(services: string[], wanted: Releases, evidence: Evi
     const schema = tablesOf(service, wanted[service]!);
     const jobs = evidence.jobs.filter((job) => serviceOfJob(job) === service);
     // A migration that has started counts in any case: it may be about to change the schema, or have changed only rows.
-    const [since] = migrationsOf(jobs)
-      .filter((migration) => isNewer(service, migration.release, wanted))
+    const [since] = withDeletedMigrations(migrationsOf(jobs), evidence.objects ?? [])
+      .filter((migration) => migration.service === service && isNewer(service, migration.release, wanted))
       .map(({ ended }) => ended)
       .sort();
     const namesReleases = jobs.length > 0 && jobs.every((job) => releaseOfJob(job) !== undefined);

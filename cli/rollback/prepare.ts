@@ -20,7 +20,14 @@ import type { Target } from "../update/target";
 import { type PulumiUpdate, recordOf, releasesAt, releasesIn, updatesOf } from "../updates";
 import { readDraft, releasesOf } from "../upgrade/stack-file";
 import { readMigrationJobs } from "./migrations";
-import { backupBefore, newerJobsOf, newerSchemas, type Releases, upgradedServices } from "./plan";
+import {
+  backupBefore,
+  type Evidence,
+  newerJobsOf,
+  newerSchemas,
+  type Releases,
+  upgradedServices,
+} from "./plan";
 import { configIn, encryptedSettings, isOwnSetting, withSettingsOf } from "./stack-file";
 
 export interface Rollback {
@@ -53,7 +60,10 @@ export async function prepareRollback(target: Target, number: number): Promise<R
   await refuseLoss(target.file, editedSettings(target, file));
   const from = wasKilled ? { ...last, config: { ...last.config, ...configIn(file) } } : last;
   const recorded = [from, ...applied].map((update) => releasesIn(update, defaultReleases));
-  const data = await planData(upgradedServices(wanted, jobs, recorded), wanted, jobs);
+  const data = await planData(upgradedServices(wanted, jobs, recorded), wanted, {
+    jobs,
+    objects: target.state?.objects,
+  });
 
   const { settings, releases } = updatesOf([to, from], defaultReleases)[0]!;
   const changed = Object.entries(settings).filter(([path]) => isOwnSetting(path));
@@ -92,14 +102,14 @@ function updateToReturnTo({ stack, context, history, moves }: Target, number: nu
 async function planData(
   upgraded: string[],
   wanted: Releases,
-  jobs: KubeObject[],
+  records: Pick<Evidence, "jobs" | "objects">,
 ): Promise<{ backup: RestorePoint; text: string } | undefined> {
   if (upgraded.length === 0) return undefined;
   const schedule = await findSchedule();
   if (!schedule) throw noBackups();
   const [listed, versions] = await Promise.all([restorePoints(schedule), schemaVersions(schedule)]);
   const backups = listed.filter(isReadable);
-  const schemas = newerSchemas(upgraded, wanted, { versions, backups, jobs });
+  const schemas = newerSchemas(upgraded, wanted, { versions, backups, ...records });
   if (schemas.length === 0) return undefined;
   const backup = backupBefore(schemas, backups);
   return { backup, text: `data of ${textOf(backup)}\n  ${await lossSince(schedule, backup.name)}` };

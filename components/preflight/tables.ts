@@ -29,9 +29,9 @@ export const schemaJobs = [...migrationJobs, "db-contract", "storage-init"];
 
 export const serviceOfJob = ({ metadata }: KubeObject): string => metadata.labels!["app.kubernetes.io/name"]!;
 
-/** Undefined where the image's tag does not say. */
+/** Undefined where the image's tag does not say, or the state has it encrypted. */
 export const releaseOfJob = ({ spec }: KubeObject): string | undefined =>
-  /:(20\d\d\.[12])(?!\d)/.exec(spec.template.spec.containers[0].image)?.[1];
+  /:(20\d\d\.[12])(?!\d)/.exec(spec.template?.spec?.containers?.[0]?.image)?.[1];
 
 /** False while its pod waits for a node or an image. `genestack rollback` suspends only Jobs that have started. */
 export const hasStarted = ({ spec, status }: KubeObject): boolean =>
@@ -65,13 +65,13 @@ export const migrationsOf = (jobs: KubeObject[]): Migration[] =>
     return [completed ? migration : { ...migration, unfinished: true }];
   });
 
-/**
- * Adds the migrations whose Jobs somebody has deleted, such as a cleanup controller. Every service with a database has an API, which
- * gets a release only after its migration.
- */
-export function withDeletedMigrations(known: Migration[], workloads: KubeObject[]): Migration[] {
-  const apis = workloads.filter((workload) => componentOf(workload) === "api");
-  const deleted = apis.flatMap((api): Migration[] => {
+/** Every service with a database has an API, which gets a release only after its migration. */
+export const isApi = (object: KubeObject): boolean =>
+  object.kind === "Deployment" && componentOf(object) === "api";
+
+/** Adds the migrations whose Jobs somebody has deleted, such as a cleanup controller. */
+export function withDeletedMigrations(known: Migration[], objects: KubeObject[]): Migration[] {
+  const deleted = objects.filter(isApi).flatMap((api): Migration[] => {
     const [service, release, applied] = [serviceOfJob(api), releaseOfJob(api), lastApplied(api)];
     if (!release || !applied || known.some((one) => one.service === service && !one.unfinished)) return [];
     return [{ service, release, ended: applied.replace(/[-:]/g, "") }];

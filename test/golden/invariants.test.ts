@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
 import type { KubeObject } from "../../components/chart";
-import { componentOf, isMigration, serviceOfJob } from "../../components/preflight/tables";
+import { isApi, isMigration, serviceOfJob } from "../../components/preflight/tables";
 import {
   goldenObjects,
   ovnObjects,
@@ -306,7 +306,7 @@ for (const stack of stacks) {
     const services = (wanted: (object: KubeObject) => boolean) =>
       new Set(objects.filter(wanted).map(serviceOfJob));
     assert.deepEqual(
-      services((object) => object.kind === "Deployment" && componentOf(object) === "api"),
+      services(isApi),
       services((object) => object.kind === "Job" && isMigration(object)),
     );
   });

@@ -55,6 +55,13 @@ test("All Jobs run again after a backup of another cluster, or of 96358fd", asyn
   }
 });
 
+test("All Jobs run again if a refresh has dropped a service's migration Job from the state", async () => {
+  const api = job("glance", undefined, "api");
+  api.outputs.kind = "Deployment";
+  assert.deepEqual(await rerun([job("keystone", before), job("glance", before), api], own), []);
+  assert.deepEqual(await rerun([job("keystone", before), api], own), ["keystone", "glance"]);
+});
+
 test("Restoring one service leaves the Jobs of the others, unless it is Keystone", async () => {
   assert.deepEqual(await rerun(jobs, own, "--services=glance"), ["glance"]);
   writeStack(config);

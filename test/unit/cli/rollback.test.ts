@@ -112,6 +112,26 @@ test("Data stays where no release becomes older, and a move is not repeated", as
   );
 });
 
+test("A migration whose Job was deleted counts, as it does in the preflight, even if it left the schema alone", async () => {
+  const { metadata, spec } = job("neutron", "2025.1", {}, "api");
+  const managedFields = [{ manager: "pulumi-kubernetes", time: "2026-12-22T09:32:00Z" }];
+  const api = { urn: "api", outputs: { kind: "Deployment", metadata: { ...metadata, managedFields }, spec } };
+  const encrypted = { ...api, outputs: { ...api.outputs, spec: { ciphertext: "v1:AA==" } } };
+  for (const [resource, expected] of [
+    [encrypted, undefined],
+    [api, beforeUpgrade.name],
+  ]) {
+    afterUpgrade("succeeded", []);
+    giveLines({ ...beforeUpgrade, schemas: { neutron: "7" } });
+    give("versions", "neutron\t7\n");
+    give("state", {
+      deployment: { ...state.deployment, resources: [...state.deployment.resources, resource] },
+    });
+    await run("rollback", "1", "--yes");
+    assert.equal(restored(), expected);
+  }
+});
+
 test("Nova's API database counts, which is migrated first", async () => {
   const jobs = [job("nova", "2024.1", done), job("nova", "2025.1", failed, "api-db-sync")];
   afterUpgrade("failed", jobs, { ...base, nova: { release: "2025.1" } });
