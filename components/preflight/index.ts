@@ -4,6 +4,7 @@ import { kubectlWith, NoCluster } from "../../lib/kubectl";
 import type { Spec } from "../../settings/footprints";
 import type { KubeObject } from "../chart";
 import type { Target } from "../cluster/bind";
+import { checkClaims } from "./claims";
 import { type Cluster, readCluster } from "./cluster";
 import { type Finding, textOf } from "./finding";
 import { imageFindings } from "./images";
@@ -34,7 +35,7 @@ const plainTextWarning =
  */
 export async function preflight(
   chosen: Spec,
-  { flags, isReachable }: Target,
+  { flags, isReachable, recorded = [] }: Target,
   isPrepared: boolean,
   rendered: Promise<KubeObject[]>,
 ): Promise<Cluster | undefined> {
@@ -50,6 +51,7 @@ export async function preflight(
   const findings = await (cluster
     ? findingsOn(cluster, chosen, await rendered)
     : imageFindings(chosen.settings));
+  if (cluster) findings.push(...checkClaims(recorded, cluster.claims, await rendered));
   const blocks = ({ blocks }: Finding) =>
     blocks === "every update" || (isPrepared && blocks === (isFirst ? "a first update" : "a later update"));
   const blocking = findings.filter(blocks);
