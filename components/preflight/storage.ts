@@ -94,4 +94,4 @@ function checkSharedVolumes(
  * https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes and the drivers' own pages
  */
 const forOneNode =
-  /(^|\.)(ebs\.csi\.aws\.com|disk\.csi\.azure\.com|pd\.csi\.storage\.gke\.io|cinder\.csi\.openstack\.org|rbd\.csi\.ceph\.com|topolvm\.io|rancher\.io\/local-path)$/;
+  /(^|\.)(ebs\.csi\.aws\.com|disk\.csi\.azure\.com|pd\.csi\.storage\.gke\.io|cinder\.csi\.openstack\.org|rbd\.csi\.ceph\.com|topolvm\.io|(local|zfs)\.csi\.openebs\.io|openebs\.io\/local|rancher\.io\/local-path)$/;

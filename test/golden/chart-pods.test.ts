@@ -129,6 +129,25 @@ test("so do the pods of several workloads, for whatever volumes they share", asy
   }
 });
 
+test("A Job prefers the node where a workload has attached its volume", async () => {
+  const volumes = { data: { path: "/data", claim: "data" } };
+  const objects = await render({
+    ...withApi({ volumes }),
+    claims: { data: { size: "1Gi", accessMode: "ReadWriteOnce" } },
+    jobs: { upgrade: { command: ["true"], volumes } },
+  });
+  const { affinity } = objects.find(({ kind }) => kind === "Job")!.spec.template.spec;
+  const [{ podAffinityTerm }] = affinity.podAffinity.preferredDuringSchedulingIgnoredDuringExecution;
+  assert.deepEqual(podAffinityTerm.labelSelector, withComponents("api"));
+});
+
+test("A pod that runs as root leaves a shared volume to the services' group", async () => {
+  const volumes = { data: { path: "/data", claim: "data", of: "cinder" } };
+  const objects = await render(worker({ privileges: { user: 0 }, volumes }));
+  const { runAsUser, fsGroup } = find(objects, "Deployment", "nova-api").spec.template.spec.securityContext;
+  assert.deepEqual([runAsUser, fsGroup], [0, 42424]);
+});
+
 test("an update keeps the ConfigMaps of pods that it does not replace", async () => {
   const policyWith = async (strategy?: "OnDelete") =>
     find(await render(worker({ kind: "DaemonSet", replicas: undefined, strategy })), "ConfigMap", "nova")

@@ -36,11 +36,14 @@ hostIPC: true
 {{- end }}
 {{- $privileges := $pod.privileges | default dict }}
 {{- $user := hasKey $privileges "user" | ternary $privileges.user 42424 }}
+{{- /* Each mount of a claim gives all its files to the pod's fsGroup, so pods that share one must agree on it. */}}
+{{- $fsGroup := $user }}
+{{- range $pod.volumes }}{{ if .claim }}{{ $fsGroup = 42424 }}{{ end }}{{ end }}
 securityContext:
   runAsNonRoot: {{ ne (int $user) 0 }}
   runAsUser: {{ $user }}
   runAsGroup: {{ $user }}
-  fsGroup: {{ $user }}
+  fsGroup: {{ $fsGroup }}
   fsGroupChangePolicy: OnRootMismatch
   {{- if and $pod.port (lt (int $pod.port) 1024) }}
   # Else root alone could listen there.

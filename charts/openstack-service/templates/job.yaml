@@ -48,6 +48,19 @@ template:
   spec:
     restartPolicy: Never
     terminationGracePeriodSeconds: 300
+    {{- with include "service.together" . }}
+    affinity:
+      podAffinity:
+        # Where its ReadWriteOnce volume is attached. Not required, because a first update has no such pod yet.
+        preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            podAffinityTerm:
+              topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: { app.kubernetes.io/name: {{ $.root.Values.service }} }
+                matchExpressions:
+                  - { key: app.kubernetes.io/component, operator: In, values: [{{ . }}] }
+    {{- end }}
     {{- include "service.pod" . | nindent 4 }}
 {{- end }}
 

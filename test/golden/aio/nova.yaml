@@ -424,7 +424,7 @@ spec:
               name: volumes-files
       priorityClassName: system-node-critical
       securityContext:
-        fsGroup: 0
+        fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
         runAsGroup: 0
         runAsNonRoot: false

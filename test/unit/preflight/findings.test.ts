@@ -106,6 +106,13 @@ for (const [what, cluster, settings, expected, blocks] of [
     "a first update",
   ],
   [
+    "a node-local class of OpenEBS, with images in files",
+    { storageClasses: [storageClass("lvm", { provisioner: "local.csi.openebs.io" })] },
+    {},
+    /^Glance needs a ReadWriteMany volume/,
+    "a first update",
+  ],
+  [
     "a compute group without nodes",
     {},
     { nova: { computeGroups: { pinned: { label: { processors: "pinned" } } } } },
