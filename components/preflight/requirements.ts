@@ -15,6 +15,7 @@ import { checkMonitoring } from "./monitoring";
 import { checkNetworkPlugin } from "./network-plugin";
 import { checkNodes } from "./nodes";
 import { checkOvnScaleDown, checkOvnSpread } from "./ovn";
+import { checkPlatform } from "./platform";
 import { checkSecrets } from "./secrets";
 import { checkSiteGateway } from "./site-gateway";
 import { checkStorage } from "./storage";
@@ -47,6 +48,7 @@ export async function findingsOn(
     ...checkOvnScaleDown(cluster.ovnReplicas ?? [], chosen),
     ...checkOvnSpread(cluster.ovnReplicas ?? [], cluster.nodes.length),
     ...checkNodes(cluster, chosen),
+    ...checkPlatform(cluster, settings),
     ...checkDomain(cluster, settings),
     ...checkIpFamily(cluster),
     ...checkNetworkPlugin(cluster, chosen),

@@ -4,6 +4,7 @@ import { checkDomain, readClusterDomains, zonesOf } from "../../../components/pr
 import { checkIpFamily, readApiServiceIp } from "../../../components/preflight/ip-family";
 import { checkNetworkPlugin, networkPluginOf } from "../../../components/preflight/network-plugin";
 import { checkNodes } from "../../../components/preflight/nodes";
+import { checkPlatform } from "../../../components/preflight/platform";
 import { footprints } from "../../../settings/footprints";
 import { cloudSettings } from "../../../settings/read";
 
@@ -63,6 +64,20 @@ test("an LVM backend's labels must select one node", () => {
   assert.deepEqual(found({ "kubernetes.io/hostname": "b" }), []);
   assert.match(found({ "kubernetes.io/hostname": "d" })[0]!.what, /slow\.nodes selects no node/);
   assert.match(found(usual)[0]!.what, /selects several nodes \(a, b, c\)/);
+});
+
+test("nodes that are not linux/amd64 are reported unless a taint keeps every role off them", () => {
+  const arm = (spec = {}) => node("b", spec, { "kubernetes.io/arch": "arm64" });
+  const found = (other, settings = {}) =>
+    checkPlatform(
+      { nodes: [node("a", {}, { "kubernetes.io/arch": "amd64" }), other] },
+      chosen(settings).settings,
+    );
+  assert.match(found(arm())[0]!.what, /on linux\/arm64 nodes \(b\)$/);
+  assert.match(found(node("b", {}, { "kubernetes.io/os": "windows" }))[0]!.what, /on windows\/amd64 nodes/);
+  assert.deepEqual(found(arm({ taints: [taint] })), []);
+  assert.equal(found(arm({ taints: [taint] }), { nodes: { compute: { tolerations: [taint] } } }).length, 1);
+  assert.deepEqual(found(node("unlabelled")), []);
 });
 
 test("PreferNoSchedule keeps nothing out", () => {
