@@ -37,7 +37,7 @@ const act = (action: object) => api("compute", `POST /servers/${instance.id}/act
 before(async () => {
   api = await startBaseWithCeph({
     ...lowIdleLoad,
-    "genestack:cinder": { patches: [slowProbes] },
+    "genestack:cinder": { patches: slowProbes },
     "genestack:release": "2026.1",
   });
 });

@@ -19,7 +19,7 @@ before(async () => {
   api = await startBaseWithCeph({
     ...lowIdleLoad,
     ...monitoring,
-    "genestack:cinder": { patches: [slowProbes] },
+    "genestack:cinder": { patches: slowProbes },
     "genestack:logFormat": "json",
   });
   receiver = await startReceiver();

@@ -4,10 +4,14 @@ const period = (probe: string, value: number) => ({
   value,
 });
 
-export const slowProbes = {
-  target: { kind: "StatefulSet|DaemonSet" },
-  patch: [period("readinessProbe", 120), period("livenessProbe", 600)],
-};
+export const slowProbes = [
+  // Exec probes of starting pods compete with them for CPU. A longer period also gives a starved pod more time to start.
+  { target: { kind: "Deployment|StatefulSet|DaemonSet" }, patch: [period("startupProbe", 20)] },
+  {
+    target: { kind: "StatefulSet|DaemonSet" },
+    patch: [period("readinessProbe", 120), period("livenessProbe", 600)],
+  },
+];
 
 /**
  * Settings that leave CPU for monitoring or emulated instances. An idle `base` nearly fills two slow cores, largely with exec
@@ -18,9 +22,9 @@ export const lowIdleLoad = {
     patches: [{ target: { kind: "MariaDB" }, patch: { spec: { readinessProbe: { periodSeconds: 10 } } } }],
   },
   "genestack:glance": { replicas: { min: 1, max: 1 } },
-  "genestack:neutron": { patches: [slowProbes], ovn: { patches: [slowProbes] } },
+  "genestack:neutron": { patches: slowProbes, ovn: { patches: slowProbes } },
   "genestack:nova": {
-    patches: [slowProbes],
+    patches: slowProbes,
     config: {
       "nova.conf": {
         DEFAULT: { update_resources_interval: 600 },
