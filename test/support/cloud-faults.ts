@@ -41,7 +41,8 @@ export const cloudFaults: Record<string, Fault> = {
   async ServiceDown() {
     const pod = await firstPod("nova", "compute");
     const signal = (name: string) => {
-      const command = `pkill -${name} --ns $$ --nslist mnt -x nova-compute`;
+      // A wrapper runs nova-compute, so the process is named "python". The brackets keep this shell from matching.
+      const command = `pkill -${name} --ns $$ --nslist mnt --full '/bin/nova-[c]ompute '`;
       return inCloud("exec", pod, "-c", "compute", "--", "sh", "-c", command);
     };
     await signal("STOP");
