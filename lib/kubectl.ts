@@ -14,6 +14,9 @@ const execute = promisify(execFile);
 /** The API server's own default. A cluster that has answered is reachable, and a large one takes long to list its pods. */
 const secondsOnceReached = 60;
 
+/** kubectl runs a credential plugin, such as a cloud's CLI or an OIDC login, within the timeout of its first request. */
+const secondsWithPlugin = 30;
+
 /** A caller may pass it, in seconds. */
 const timeoutFlag = "--request-timeout=";
 
@@ -21,7 +24,7 @@ const timeoutFlag = "--request-timeout=";
  * kubectl supports every authentication method that a kubeconfig can name.
  *
  * @param flags select the cluster. Default: the current context of KUBECONFIG.
- * @param seconds to wait for the first answer
+ * @param seconds to wait for the first answer; at least 30 with a credential plugin
  */
 export function kubectlWith(flags: string[] = [], seconds = 5): Kubectl {
   const isInPod = Boolean(process.env.KUBERNETES_SERVICE_HOST);
@@ -45,10 +48,11 @@ export function kubectlWith(flags: string[] = [], seconds = 5): Kubectl {
       });
     }
   };
-  let configured: Promise<unknown> | undefined;
+  let kubeconfig: Promise<string> | undefined;
   return async (...args) => {
     // Without a kubeconfig, kubectl would call whatever listens on port 8080 of this machine.
-    if (!isInPod) await (configured ??= run("config", "view", "--minify"));
+    const config = isInPod ? "" : await (kubeconfig ??= run("config", "view", "--minify"));
+    if (/^ +exec:$/m.test(config)) seconds = Math.max(seconds, secondsWithPlugin);
     const output = await run(...args);
     seconds = secondsOnceReached;
     return output;
