@@ -99,16 +99,20 @@ async function nothingToChange(settings?: Overlay): Promise<void> {
   if (code !== 0) throw new Error(`the stack wants changes:\n${stdout}\n${stderr}`);
 }
 
-/** Waits until every client has been answered, and only answered, for some seconds. */
+/**
+ * Waits until every client has been answered, and only answered, for some seconds. Answers from before this call do not
+ * count: just after a fault, its calls hang and have not failed yet.
+ */
 async function answeredFor(seconds: number, loops: Loop[], limit: number): Promise<void> {
-  const end = Date.now() + limit * 1000;
+  const earliest = Date.now();
+  const end = earliest + limit * 1000;
   for (;;) {
     await sleep(1);
     const since = Date.now() - seconds * 1000;
     const waiting = loops.filter(
       (one) => failures(one, since).length > 0 || !one.calls.some(({ start }) => start >= since),
     );
-    if (waiting.length === 0 && loops.every(({ calls }) => calls[0]!.start <= since)) return;
+    if (waiting.length === 0 && since >= earliest) return;
     if (Date.now() > end)
       throw new Error(
         waiting.map(({ name, calls }) => `${name}: ${calls.at(-1)?.error ?? "no answer"}`).join("\n"),
