@@ -46,6 +46,23 @@ def upload(size, loses=None):
     return max(backlog)
 `;
 
+const s3Clients = `
+import json
+from types import SimpleNamespace
+from unittest.mock import patch
+import boto3.session
+sessions = patch("boto3.session.Session", wraps=boto3.session.Session).start()
+import glance_s3
+from glance_store._drivers import s3
+
+def client_for(host, secret):
+    store = s3.Store.__new__(s3.Store)
+    options = {"s3_store_host": host, "s3_store_bucket_url_format": "path", "s3_store_cacert": ""}
+    vars(store).update(_option_get=options.get, region_name="one", access_key="id", secret_key=secret, bucket="b", scheme="s3")
+    client, _, _ = store._operation_set(SimpleNamespace(accesskey="id", secretkey=secret, bucket="b", key="k", scheme="s3"))
+    return [client.meta.endpoint_url, client._request_signer._credentials.secret_key]
+`;
+
 const backupDriver = `
 import io, json, sys
 from unittest.mock import MagicMock, patch
@@ -86,6 +103,17 @@ for (const release of catalogue.service("keystone")!.releases) {
 
   test(`${release}: an upload that loses a part fails`, async () => {
     await assert.rejects(evaluate(s3Store, "upload(5000, loses=3)"), /Failed to add image object to S3/);
+  });
+
+  test(`${release}: Glance creates one boto3 session for each pair of keys`, async () => {
+    const stores = [
+      ["http://a.test", "old"],
+      ["http://b.test", "old"],
+      ["http://a.test", "new"],
+      ["http://a.test", "old"],
+    ];
+    const clients = `[client_for(*store) for store in ${JSON.stringify(stores)}]`;
+    assert.deepEqual(await evaluate(s3Clients, `[${clients}, sessions.call_count]`), [stores, 2]);
   });
 
   test(`${release}: the blocks of a volume backup grow with the volume, and match its parent's`, async () => {

@@ -1,4 +1,4 @@
-"""Makes Glance's S3 store stream its uploads.
+"""Makes Glance's S3 store stream its uploads, and reuse its boto3 sessions.
 
 The store holds a whole image in memory unless it knows the size beforehand, which it does not for chunked uploads, such as
 those of the openstack client and Nova's snapshots. Since glance_store 5.2, it also queues all parts that S3 has not taken yet.
@@ -6,6 +6,7 @@ those of the openstack client and Nova's snapshots. Since glance_store 5.2, it a
 Usage: glance_s3.py GLANCE-API OPTION...    under uWSGI, the application is glance_s3:load
 """
 
+import functools
 import itertools
 import runpy
 import sys
@@ -61,10 +62,31 @@ def bound_queue(s3: Any) -> None:
     s3.futures = SimpleNamespace(ThreadPoolExecutor=BoundedExecutor, wait=s3.futures.wait)
 
 
+def reuse_sessions(s3: Any) -> None:
+    """A new session parses boto3's API models again, which blocks the worker for each upload, download and deletion."""
+    # Not before eventlet has patched the standard library.
+    import threading
+
+    create = s3.Store._create_s3_client
+    lock = threading.Lock()
+
+    def create_client(*arguments: Any) -> Any:
+        # Clients are thread-safe, but sessions are not.
+        with lock:
+            return create(*arguments)
+
+    s3.Store._create_s3_client = create_client
+    # One per pair of keys. An image's location can still have the keys from before a rotation.
+    s3.boto_session = SimpleNamespace(Session=functools.lru_cache(maxsize=4)(s3.boto_session.Session))
+
+
 @wrapt.when_imported("glance_store._drivers.s3")
 def patch(s3: Any) -> None:
     upload_in_parts(s3)
     fail_on_lost_parts(s3)
+    # Without boto3, the store reports that itself.
+    if s3.boto_session:
+        reuse_sessions(s3)
     if hasattr(s3, "futures"):
         bound_queue(s3)
 
