@@ -1,3 +1,5 @@
+import type { ChildProcess } from "node:child_process";
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { existsSync, mkdirSync, readdirSync, rmdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { messageOf } from "../../lib/error";
@@ -37,6 +39,7 @@ export function makeCgroups({ name }: Node): void {
 const cpuCgroup = (name: string): string => join(root, unified() ? "" : "cpu", name);
 const controlPlane = "genestack-control-plane";
 const runtimes = "genestack-runtimes";
+const clients = "genestack-clients";
 
 /**
  * Gives the control plane precedence over the nodes, as machines of its own would. Otherwise starting pods delay the API
@@ -52,6 +55,32 @@ export function prioritizeControlPlane(pids: number[]): void {
  */
 export function prioritizeRuntime(pid: number, nodeCount: number): void {
   prioritize(runtimes, podsWeight * nodeCount, [pid]);
+}
+
+/**
+ * Gives this process, but not its children, precedence over each node. Clients that measure an outage would otherwise stall
+ * for seconds while pods start, above all next to `pulumi up`, and count that as the cloud's outage.
+ */
+export async function withClientPriority<T>(work: () => Promise<T>): Promise<T> {
+  const original = ownCpuCgroup();
+  const moveBack = (pid?: number): void => write(join(original, "cgroup.procs"), String(pid));
+  const onChild = (message: unknown): void => {
+    const child = (message as { process: ChildProcess }).process;
+    child.once("spawn", () => moveBack(child.pid));
+  };
+  subscribe("child_process", onChild);
+  prioritize(clients, 2 * podsWeight, [process.pid]);
+  try {
+    return await work();
+  } finally {
+    moveBack(process.pid);
+    unsubscribe("child_process", onChild);
+  }
+}
+
+function ownCpuCgroup(): string {
+  const entry = unified() ? /^0::(.*)$/m : /^\d+:(?:\w+,)*cpu(?:,\w+)*:(.*)$/m;
+  return cpuCgroup(entry.exec(textOf("/proc/self/cgroup"))?.[1] ?? "/");
 }
 
 function prioritize(cgroup: string, weight: number, pids: number[]): void {
@@ -90,7 +119,7 @@ export async function removeCgroups(): Promise<void> {
     for (const folder of podCgroups()) remove(folder);
     if (podCgroups().length > 0) await sleep(0.2);
   }
-  for (const name of [controlPlane, runtimes]) remove(cpuCgroup(name));
+  for (const name of [controlPlane, runtimes, clients]) remove(cpuCgroup(name));
 }
 
 /** Folders in a folder, which may be gone. */

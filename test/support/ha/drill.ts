@@ -1,4 +1,5 @@
 import { isApiClient } from "../../../local/bench/drills";
+import { withClientPriority } from "../../../local/node/cgroups";
 import { sleep } from "../../../local/node/process";
 import { endpoints, eventually, pulumi } from "../cloud";
 import type { Overlay } from "../preview";
@@ -27,7 +28,9 @@ export interface Drill {
 }
 
 /** Runs a drill with all clients, reports it in a line, and sees that the stack wants no change afterwards. */
-export async function drill(what: Drill): Promise<Outcome> {
+export const drill = (what: Drill): Promise<Outcome> => withClientPriority(() => runDrill(what));
+
+async function runDrill(what: Drill): Promise<Outcome> {
   const writer = await startWriter();
   const publisher = await startPublisher();
   const clients = await startApiClients(await endpoints("base"));
