@@ -1,6 +1,7 @@
 """Deletes the expired backups of this cloud, and what interrupted backups left behind a day or more ago."""
 
 import calendar
+import re
 import sys
 import time
 
@@ -29,10 +30,21 @@ def expired(keep_points: int, keep_days: int) -> list[str]:
     folders = {file.split("/")[0] for file in backups().files()}
     manifests = backup_manifest.read_all()
     own = {point: manifest for point, manifest in manifests.items() if backup_manifest.is_own(manifest)}
+    with_log = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED]
+    old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days)]
     # The current binary log is useless without its dump.
-    current = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED][-1:]
-    old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days) and point not in current]
-    return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
+    needed = with_log[-1:]
+    # An interrupted restore can have replaced the data but not yet the keys, and fetches its backup again.
+    for moment in restored_moments([manifest for point, manifest in own.items() if point not in old]):
+        needed += [moment] if moment in own else [point for point in with_log if point <= moment][-1:]
+    unfinished = [point for point in folders - set(manifests) if is_older(point, 1)]
+    return [*(point for point in old if point not in needed), *unfinished]
+
+
+def restored_moments(manifests: list[dict]) -> list[str]:
+    """A backup taken before a restore names what was restored: a backup, or a time within a log."""
+    matches = [re.match(rf"{backup_manifest.BEFORE_RESTORE} of (\S+)", manifest["why"]) for manifest in manifests]
+    return [match[1] for match in matches if match]
 
 
 def is_older(point: str, days: int) -> bool:

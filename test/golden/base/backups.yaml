@@ -370,7 +370,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-ada4800900fc
+                      name: backup-direct-restore-programs-3b34b217758a
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -531,7 +531,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-811791e1ee1f
+                      name: backup-drill-programs-64d228c18df1
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -711,7 +711,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-32d95451face
+                      name: backup-before-programs-d4aa9c9b9001
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -719,7 +719,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-b9b6641a0399
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-97d51b75732f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -731,7 +731,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-b9b6641a0399
+  name: backup-before-97d51b75732f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -883,7 +883,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-32d95451face
+                  name: backup-before-programs-d4aa9c9b9001
         - emptyDir: {}
           name: work
 ---
@@ -979,7 +979,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-32d95451face
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-d4aa9c9b9001
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -1587,6 +1587,7 @@ data:
     """Deletes the expired backups of this cloud, and what interrupted backups left behind a day or more ago."""
 
     import calendar
+    import re
     import sys
     import time
 
@@ -1615,10 +1616,21 @@ data:
         folders = {file.split("/")[0] for file in backups().files()}
         manifests = backup_manifest.read_all()
         own = {point: manifest for point, manifest in manifests.items() if backup_manifest.is_own(manifest)}
+        with_log = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED]
+        old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days)]
         # The current binary log is useless without its dump.
-        current = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED][-1:]
-        old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days) and point not in current]
-        return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
+        needed = with_log[-1:]
+        # An interrupted restore can have replaced the data but not yet the keys, and fetches its backup again.
+        for moment in restored_moments([manifest for point, manifest in own.items() if point not in old]):
+            needed += [moment] if moment in own else [point for point in with_log if point <= moment][-1:]
+        unfinished = [point for point in folders - set(manifests) if is_older(point, 1)]
+        return [*(point for point in old if point not in needed), *unfinished]
+
+
+    def restored_moments(manifests: list[dict]) -> list[str]:
+        """A backup taken before a restore names what was restored: a backup, or a time within a log."""
+        matches = [re.match(rf"{backup_manifest.BEFORE_RESTORE} of (\S+)", manifest["why"]) for manifest in manifests]
+        return [match[1] for match in matches if match]
 
 
     def is_older(point: str, days: int) -> bool:
@@ -2336,10 +2348,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-32d95451face
+  name: backup-before-programs-d4aa9c9b9001
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-ada4800900fc
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-3b34b217758a
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -2975,6 +2987,7 @@ data:
     """Deletes the expired backups of this cloud, and what interrupted backups left behind a day or more ago."""
 
     import calendar
+    import re
     import sys
     import time
 
@@ -3003,10 +3016,21 @@ data:
         folders = {file.split("/")[0] for file in backups().files()}
         manifests = backup_manifest.read_all()
         own = {point: manifest for point, manifest in manifests.items() if backup_manifest.is_own(manifest)}
+        with_log = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED]
+        old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days)]
         # The current binary log is useless without its dump.
-        current = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED][-1:]
-        old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days) and point not in current]
-        return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
+        needed = with_log[-1:]
+        # An interrupted restore can have replaced the data but not yet the keys, and fetches its backup again.
+        for moment in restored_moments([manifest for point, manifest in own.items() if point not in old]):
+            needed += [moment] if moment in own else [point for point in with_log if point <= moment][-1:]
+        unfinished = [point for point in folders - set(manifests) if is_older(point, 1)]
+        return [*(point for point in old if point not in needed), *unfinished]
+
+
+    def restored_moments(manifests: list[dict]) -> list[str]:
+        """A backup taken before a restore names what was restored: a backup, or a time within a log."""
+        matches = [re.match(rf"{backup_manifest.BEFORE_RESTORE} of (\S+)", manifest["why"]) for manifest in manifests]
+        return [match[1] for match in matches if match]
 
 
     def is_older(point: str, days: int) -> bool:
@@ -4019,10 +4043,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-ada4800900fc
+  name: backup-direct-restore-programs-3b34b217758a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-811791e1ee1f
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-64d228c18df1
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4658,6 +4682,7 @@ data:
     """Deletes the expired backups of this cloud, and what interrupted backups left behind a day or more ago."""
 
     import calendar
+    import re
     import sys
     import time
 
@@ -4686,10 +4711,21 @@ data:
         folders = {file.split("/")[0] for file in backups().files()}
         manifests = backup_manifest.read_all()
         own = {point: manifest for point, manifest in manifests.items() if backup_manifest.is_own(manifest)}
+        with_log = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED]
+        old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days)]
         # The current binary log is useless without its dump.
-        current = [point for point, manifest in own.items() if manifest["why"] == backup_manifest.FOLLOWED][-1:]
-        old = [point for point in list(own)[:-keep_points] if is_older(point, keep_days) and point not in current]
-        return [*old, *(point for point in folders - set(manifests) if is_older(point, 1))]
+        needed = with_log[-1:]
+        # An interrupted restore can have replaced the data but not yet the keys, and fetches its backup again.
+        for moment in restored_moments([manifest for point, manifest in own.items() if point not in old]):
+            needed += [moment] if moment in own else [point for point in with_log if point <= moment][-1:]
+        unfinished = [point for point in folders - set(manifests) if is_older(point, 1)]
+        return [*(point for point in old if point not in needed), *unfinished]
+
+
+    def restored_moments(manifests: list[dict]) -> list[str]:
+        """A backup taken before a restore names what was restored: a backup, or a time within a log."""
+        matches = [re.match(rf"{backup_manifest.BEFORE_RESTORE} of (\S+)", manifest["why"]) for manifest in manifests]
+        return [match[1] for match in matches if match]
 
 
     def is_older(point: str, days: int) -> bool:
@@ -5573,7 +5609,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-811791e1ee1f
+  name: backup-drill-programs-64d228c18df1
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa

@@ -97,12 +97,12 @@ async function restorePoints(
 }
 
 /** Saves a dump that was taken some days ago. */
-async function save(env: Record<string, string> = {}, days = 0): Promise<string> {
+async function save(env: Record<string, string> = {}, days = 0, why = "by hand"): Promise<string> {
   const taken = new Date(Date.now() - days * 86_400_000);
   writeFileSync(join(folders.work, "databases.tsv"), "keystone\t1024\nnova_api\t4096\n");
   utimesSync(join(folders.work, "databases.tsv"), taken, taken);
   writeFileSync(join(folders.work, "databases.sql.zst"), dump);
-  const { code, stdout, stderr } = await restorePoints(["save", folders.work, "by hand"], { env });
+  const { code, stdout, stderr } = await restorePoints(["save", folders.work, why], { env });
   assert.equal(code, 0, stderr);
   const [, point] = /^(\d{8}T\d{6}Z): 2 databases and 1 Secrets in /.exec(stdout) ?? [];
   assert.ok(point, stdout);
@@ -539,6 +539,25 @@ test("Retention keeps the backup of the current log, but not of an earlier log",
   assert.equal(code, 0, stderr);
   assert.equal(readFileSync(join(folders.work, "log.sql.zst"), "utf8"), "before after");
   assert.ok(!existsSync(join(folders.points, earlier)));
+});
+
+test("A restored backup is kept as long as the backup taken before its restore", { skip }, async () => {
+  await save({}, 60, "to begin the log");
+  const withLog = await save({}, 50, "to begin the log");
+  await save({}, 45);
+  const named = await save({}, 40);
+  const current = await save({}, 30, "to begin the log");
+  const moment = new Date(Date.now() - 44 * 86_400_000).toISOString().replace(/[-:]|\.\d+/g, "");
+  const before = [
+    await save({}, 10, `before the restore of ${named} at 20261222T093000Z`),
+    await save({}, 5, `before the restore of ${moment}`),
+  ];
+  const points = () => readdirSync(folders.points).sort();
+
+  const first = await save({ KEEP_POINTS: "1", KEEP_DAYS: "14" });
+  assert.deepEqual(points(), [withLog, named, current, ...before, first].sort());
+  const second = await save({ KEEP_POINTS: "1", KEEP_DAYS: "7" });
+  assert.deepEqual(points(), [withLog, current, before[1], first, second].sort());
 });
 
 test("unreadable backups are listed as such, and hide no other", { skip }, async () => {
