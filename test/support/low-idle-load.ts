@@ -1,12 +1,17 @@
-const period = (probe: string, value: number) => ({
+const replace = (field: string, value: number) => ({
   op: "replace",
-  path: `/spec/template/spec/containers/0/${probe}/periodSeconds`,
+  path: `/spec/template/spec/containers/0/${field}`,
   value,
 });
 
+const period = (probe: string, value: number) => replace(`${probe}/periodSeconds`, value);
+
 export const slowProbes = [
   // Exec probes of starting pods compete with them for CPU. A longer period also gives a starved pod more time to start.
-  { target: { kind: "Deployment|StatefulSet|DaemonSet" }, patch: [period("startupProbe", 20)] },
+  {
+    target: { kind: "Deployment|StatefulSet|DaemonSet" },
+    patch: [period("startupProbe", 20), replace("startupProbe/failureThreshold", 60)],
+  },
   {
     target: { kind: "StatefulSet|DaemonSet" },
     patch: [period("readinessProbe", 120), period("livenessProbe", 600)],

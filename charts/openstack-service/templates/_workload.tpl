@@ -13,9 +13,16 @@ ports:
 {{- if or .port .checks -}}
 startupProbe:
   {{- include "service.check" . | nindent 2 }}
+  {{- if .port }}
+  # Ten minutes: after a reboot, all pods of a node compete for CPU, and a restart would discard a slow API's progress.
   periodSeconds: {{ empty .checks | ternary 2 5 }}
+  failureThreshold: {{ empty .checks | ternary 300 120 }}
+  {{- else }}
+  # Five minutes, because a worker can hang at its first connection. Frequent exec probes would slow the starting pods.
+  periodSeconds: 10
+  failureThreshold: 30
+  {{- end }}
   timeoutSeconds: 5
-  failureThreshold: {{ empty .checks | ternary 150 60 }}
 readinessProbe:
   {{- include "service.check" . | nindent 2 }}
   # Nobody sends requests to a pod without a port, and a command takes a tenth of a second of a processor.

@@ -114,7 +114,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             httpGet:
               path: /healthcheck
               port: program

@@ -145,8 +145,8 @@ spec:
                 - ready
                 - queue.openstack.svc
                 - "5672"
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -589,8 +589,8 @@ spec:
                 - virsh
                 - connect
                 - qemu:///system
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -999,7 +999,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             httpGet:
               path: /
               port: program
@@ -1286,7 +1286,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             httpGet:
               path: /
               port: program
@@ -1515,7 +1515,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             httpGet:
               path: /vnc_lite.html
               port: api
@@ -1750,8 +1750,8 @@ spec:
                 - ready
                 - queue.openstack.svc
                 - "5672"
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -2085,8 +2085,8 @@ spec:
                 - ready
                 - queue.openstack.svc
                 - "5672"
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:

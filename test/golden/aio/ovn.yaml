@@ -89,8 +89,8 @@ spec:
                 - sh
                 - -c
                 - test "$(ovs-appctl --timeout=10 --target=/run/ovn/controller.ctl connection-status)" = connected
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -316,8 +316,8 @@ spec:
                 - --timeout=5
                 - list-dbs
                 - unix:/run/openvswitch/db.sock
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -448,8 +448,8 @@ spec:
                 - --timeout=10
                 - --target=/run/openvswitch/vswitchd.ctl
                 - ofproto/list
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -634,8 +634,8 @@ spec:
                 - sh
                 - -c
                 - test "$(ovs-appctl --timeout=10 --target=/run/ovn/northd.ctl nb-connection-status)" = connected && test "$(ovs-appctl --timeout=10 --target=/run/ovn/northd.ctl sb-connection-status)" = connected
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -802,7 +802,7 @@ spec:
                 - sh
                 - -c
                 - test -e /run/ovn/follows || ovsdb-client --timeout=5 query unix:/run/ovn/db.sock '["_Server",{"op":"select","table":"Database","where":[["name","==","OVN_Northbound"],["connected","==",true]],"columns":["name"]}]' | grep -q OVN_Northbound
-            failureThreshold: 60
+            failureThreshold: 120
             periodSeconds: 5
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
@@ -970,7 +970,7 @@ spec:
                 - sh
                 - -c
                 - test -e /run/ovn/follows || ovsdb-client --timeout=5 query unix:/run/ovn/db.sock '["_Server",{"op":"select","table":"Database","where":[["name","==","OVN_Southbound"],["connected","==",true]],"columns":["name"]}]' | grep -q OVN_Southbound
-            failureThreshold: 60
+            failureThreshold: 120
             periodSeconds: 5
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError

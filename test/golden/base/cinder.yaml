@@ -138,7 +138,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             httpGet:
               path: /healthcheck
               port: program
@@ -489,8 +489,8 @@ spec:
                 - ready
                 - queue.openstack.svc
                 - "5672"
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:

@@ -145,8 +145,8 @@ spec:
                 - ready
                 - queue.openstack.svc
                 - "5672"
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -648,8 +648,8 @@ spec:
                 - virsh
                 - connect
                 - qemu:///system
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -1073,7 +1073,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             httpGet:
               path: /
               port: program
@@ -1360,7 +1360,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             httpGet:
               path: /
               port: program
@@ -1589,7 +1589,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             httpGet:
               path: /vnc_lite.html
               port: api
@@ -1828,8 +1828,8 @@ spec:
                 - ready
                 - queue.openstack.svc
                 - "5672"
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -2167,8 +2167,8 @@ spec:
                 - ready
                 - queue.openstack.svc
                 - "5672"
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:

@@ -100,8 +100,8 @@ spec:
                 - sh
                 - -c
                 - test -n "$(find /tmp/polled -mmin -15)"
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -270,8 +270,8 @@ spec:
                 - sh
                 - -c
                 - test -n "$(find /tmp/polled -mmin -15)"
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -460,8 +460,8 @@ spec:
                 - ready
                 - queue.openstack.svc
                 - "5672"
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:

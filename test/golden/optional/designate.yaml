@@ -117,7 +117,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             httpGet:
               path: /healthcheck
               port: program
@@ -411,7 +411,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             periodSeconds: 2
             tcpSocket:
               port: server
@@ -605,8 +605,8 @@ spec:
                 - ready
                 - queue.openstack.svc
                 - "5672"
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -748,7 +748,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             periodSeconds: 2
             tcpSocket:
               port: api
@@ -937,8 +937,8 @@ spec:
                 - ready
                 - queue.openstack.svc
                 - "5672"
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -1121,8 +1121,8 @@ spec:
                 - ready
                 - queue.openstack.svc
                 - "5672"
-            failureThreshold: 60
-            periodSeconds: 5
+            failureThreshold: 30
+            periodSeconds: 10
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:

@@ -136,7 +136,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             httpGet:
               path: /
               port: program
@@ -350,7 +350,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             periodSeconds: 2
             tcpSocket:
               port: server
@@ -507,7 +507,7 @@ spec:
                 - ALL
             readOnlyRootFilesystem: true
           startupProbe:
-            failureThreshold: 150
+            failureThreshold: 300
             periodSeconds: 2
             tcpSocket:
               port: server
