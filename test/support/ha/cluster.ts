@@ -62,11 +62,11 @@ export const allPodsAreReady = (): Promise<true> => podsAreReadyOn();
 
 /** The same for the pods of some nodes. */
 export async function podsAreReadyOn(names?: string[]): Promise<true> {
-  const { items } = await kubectlJson<{ items: any[] }>("get", "pods", "--all-namespaces");
+  // After a node failure, a Job's failed pod remains next to its replacement.
+  const unfinished = "--field-selector=status.phase!=Succeeded,status.phase!=Failed";
+  const { items } = await kubectlJson<{ items: any[] }>("get", "pods", "--all-namespaces", unfinished);
   const unready = items
     .filter(({ spec }) => !names || names.includes(spec.nodeName))
-    // After a node failure, a Job's failed pod remains next to its replacement.
-    .filter(({ status }) => !["Succeeded", "Failed"].includes(status.phase))
     .filter((pod) => pod.metadata.deletionTimestamp || !isReady(pod))
     .map(({ metadata, spec }) => `${metadata.name} on ${spec.nodeName ?? "no node"}`);
   if (unready.length > 0) throw new Error(`not ready: ${unready.join(", ")}`);
