@@ -17,7 +17,7 @@ config:
   genestack:keystone: { resources: { requests: { cpu: 160m, memory: 128Mi } }, autoscaleAt: 100 }
   genestack:placement: { resources: { requests: { cpu: 80m, memory: 128Mi } }, autoscaleAt: 200 }
   genestack:glance:
-    # Each upload opens a new S3 session, which is CPU-heavy. More pods would compete for the same cores.
+    # Uploads are CPU-heavy, and more pods would compete for the same cores.
     autoscaleAt: 300
     resources: { requests: { cpu: 160m, memory: 128Mi } }
     stores: { s3: { type: s3, endpoint: "http://172.30.0.1:9000", bucket: images, secret: object-store } }
