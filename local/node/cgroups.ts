@@ -59,7 +59,7 @@ export function prioritizeRuntime(pid: number, nodeCount: number): void {
 
 /**
  * Gives this process, but not its children, precedence over each node. Clients that measure an outage would otherwise stall
- * for seconds while pods start, above all next to `pulumi up`, and count that as the cloud's outage.
+ * for seconds while pods start, especially during `pulumi up`, and count that as the cloud's outage.
  */
 export async function withClientPriority<T>(work: () => Promise<T>): Promise<T> {
   const original = ownCpuCgroup();

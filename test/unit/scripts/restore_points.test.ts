@@ -425,10 +425,14 @@ async function follow(parts: Record<string, string>): Promise<string> {
   return /^(\S+): 1 databases/m.exec((await upload()).stdout)![1]!;
 }
 
+/** A time in the format of a backup's name. */
+const timeIn = (milliseconds: number): string =>
+  new Date(Date.now() + milliseconds).toISOString().replace(/[-:]|\.\d+/g, "");
+
 /** Names for the parts of a log that begins now, one for each minute. */
 const partNames = (count: number): string[] =>
   Array.from({ length: count }, (_, index) => {
-    const time = new Date(Date.now() + 60_000 * (index + 1)).toISOString().replace(/[-:]|\.\d+/g, "");
+    const time = timeIn(60_000 * (index + 1));
     return `${`${index + 1}`.padStart(6, "0")}-${time}`;
   });
 const timeOf = (part: string) => part.split("-")[1]!;
@@ -547,7 +551,7 @@ test("A restored backup is kept as long as the backup taken before its restore",
   await save({}, 45);
   const named = await save({}, 40);
   const current = await save({}, 30, "to begin the log");
-  const moment = new Date(Date.now() - 44 * 86_400_000).toISOString().replace(/[-:]|\.\d+/g, "");
+  const moment = timeIn(-44 * 86_400_000);
   const before = [
     await save({}, 10, `before the restore of ${named} at 20261222T093000Z`),
     await save({}, 5, `before the restore of ${moment}`),
