@@ -67,6 +67,7 @@ export class Horizon<const Given = {}> extends OpenStackService {
 }
 
 const files = "/var/lib/horizon/static";
+const builtMarker = `${files}.built`;
 const djangoAdmin = `${environment}/bin/django-admin`;
 
 /** Since 2026.1, each plugin's style sheet is compiled by itself, and magnum-ui's does not import the variables that it uses. */
@@ -74,11 +75,18 @@ const importThemeVariables =
   `find ${files} -name container-infra.scss ` +
   `-exec sed -i '1i @import "/{{ THEME_DIR }}/{{ THEME }}/variables";' {} +`;
 
+/** Init containers run again after a node's reboot, when CPU is scarce. The volume still has the files then. */
 const buildStaticFiles = (release = ""): string =>
   [
+    `if [ -e ${builtMarker} ]; then exit; fi`,
+    // collectstatic would keep a file that an interrupted build has truncated.
+    `rm -rf ${files}`,
     `${djangoAdmin} collectstatic --noinput --verbosity=0`,
     ...(release < "2026.1" ? [] : [importThemeVariables]),
     pythonCommand("horizon_compress.py").join(" "),
+    // After a power loss, the marker must not exist without the files.
+    `sync -f ${files}`,
+    `touch ${builtMarker}`,
   ].join("; ");
 
 type ShownService = Pick<OpenStackService, "endpoints"> &

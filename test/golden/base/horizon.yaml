@@ -186,7 +186,7 @@ spec:
         - command:
             - /bin/sh
             - -euc
-            - /var/lib/openstack/bin/django-admin collectstatic --noinput --verbosity=0; /var/lib/openstack/bin/python /programs/horizon_compress.py
+            - if [ -e /var/lib/horizon/static.built ]; then exit; fi; rm -rf /var/lib/horizon/static; /var/lib/openstack/bin/django-admin collectstatic --noinput --verbosity=0; /var/lib/openstack/bin/python /programs/horizon_compress.py; sync -f /var/lib/horizon/static; touch /var/lib/horizon/static.built
           env:
             - name: DJANGO_SETTINGS_MODULE
               value: openstack_dashboard.settings
