@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sleep } from "../../local/node/process";
 import { endpoints, eventually, kubectl, namespace } from "../support/cloud";
-import { allPodsAreReady, killPods, nodeWithoutPrimary, powerCut } from "../support/ha/cluster";
+import { allPodsAreReady, killPods, nodeWithoutPrimary } from "../support/ha/cluster";
 import { drill } from "../support/ha/drill";
+import { longPowerCut } from "../support/ha/long-power-cut";
 import { answeredWithin, nobodyNotices, nothingIsLost } from "../support/ha/outcome";
 import { deleteImage, imageStatus, slowUpload } from "../support/ha/upload";
 
@@ -20,7 +21,7 @@ test("A node without the primary loses its power: no client waits for longer tha
   const at = await nodeWithoutPrimary();
   const outcome = await drill({
     title: "node without the primary stopped",
-    ...powerCut(at),
+    ...longPowerCut(at),
   });
   nothingIsLost(outcome);
   answeredWithin(30, outcome);

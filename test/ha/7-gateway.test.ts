@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { kubectl } from "../support/cloud";
-import { gatewayPods, nodeOf, powerCut, primary } from "../support/ha/cluster";
+import { gatewayPods, nodeOf, primary } from "../support/ha/cluster";
 import { drill } from "../support/ha/drill";
+import { longPowerCut } from "../support/ha/long-power-cut";
 import { answeredWithin, nothingIsLost } from "../support/ha/outcome";
 
 /* The way in fails: its pods, and the nodes that they are on. */
@@ -36,7 +37,7 @@ test("A node with a pod of the gateway loses its power: no client waits for long
   ]);
   // The database's own node is another drill's.
   const at = ways.find((node) => node !== database) ?? ways[0]!;
-  const outcome = await drill({ title: "node of the gateway stopped", ...powerCut(at) });
+  const outcome = await drill({ title: "node of the gateway stopped", ...longPowerCut(at) });
   nothingIsLost(outcome);
   answeredWithin(30, outcome);
 });
