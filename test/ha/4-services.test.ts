@@ -37,7 +37,9 @@ test("The pods that take an upload are told to stop: it is finished", async () =
   await sleep(5);
   const leave = kubectl("delete", "pods", "-l", "app.kubernetes.io/name=glance", "-n", namespace);
   await upload.ended;
-  assert.equal(await imageStatus(glance!, upload.id), "active");
+  // The old pods exit once the upload ends, and their replacements may still be starting.
+  const status = await eventually("Glance answers", 60, () => imageStatus(glance!, upload.id));
+  assert.equal(status, "active");
   await deleteImage(glance!, upload.id);
   await leave;
   await eventually("all pods are ready", 120, allPodsAreReady);
