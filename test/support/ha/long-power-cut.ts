@@ -19,8 +19,11 @@ export function longPowerCut(name: string): Pick<Drill, "act" | "mend"> {
 
 async function deploymentsAreEvicted(node: string): Promise<boolean> {
   const { items } = await kubectlJson<{ items: any[] }>(
-    ...["get", "pods", "-n", namespace],
+    "get",
+    "pods",
+    `--namespace=${namespace}`,
     `--field-selector=spec.nodeName=${node},status.phase=Running`,
+    // Only the pods of Deployments have this label.
     "--selector=pod-template-hash",
   );
   return items.every(({ metadata }) => metadata.deletionTimestamp);
