@@ -1,4 +1,5 @@
-import { mkdirSync, rmSync } from "node:fs";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { buildImage, type ImageArchive } from "../../images";
 import { type ProgramImage, registry } from "../../images/definitions";
 import { logs } from "../../lib/paths";
@@ -51,6 +52,9 @@ export async function startCluster(
   await step("start the cluster", async () => {
     keepOptions(options);
     for (const folder of [logs, ...nodes.map(({ folder }) => folder)]) mkdirSync(folder, { recursive: true });
+    // Pulumi's language host searches every folder of the project for plugins, except policy packs. This one holds
+    // the file systems of all containers.
+    writeFileSync(join(clusterFolder, "PulumiPolicy.yaml"), "");
     // After a kill or a reboot, rules and mounts of the dead may be left: no process of ours runs, so all of it goes.
     if (stopped) await stopAll(nodes);
     if (abandoned) await removeLeftovers(abandoned);
