@@ -239,6 +239,8 @@ export function computeOptions(compute: Compute): { DEFAULT: Groups[string] } {
     "nova.conf": {
       DEFAULT: {
         compute_driver: "libvirt.LibvirtDriver",
+        // Nova would choose vfat or NTFS by the image's os_type. Only ext4 has its mkfs in every Nova image.
+        default_ephemeral_format: "ext4",
         ...(compute.reservedMemory === undefined ? {} : { reserved_host_memory_mb: compute.reservedMemory }),
         ...(serversMove(compute) ? {} : { allow_resize_to_same_host: true }),
       },
