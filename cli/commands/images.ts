@@ -34,6 +34,7 @@ export function addImageCommands(program: CliCommand): void {
     .explain(
       "Build a stack's images and push them to your registry",
       "Uses the names that genestack:imageRegistry expects, and skips images that are up to date.",
+      "If the stack has this registry, also pins the images to their digests in releases/digests.json.",
       login,
     )
     .argument(...registryArgument)

@@ -32,21 +32,26 @@ export async function update(options: RegistryOptions): Promise<number> {
   const doesWithout = (reference: string) =>
     insecure && nameIn(settings.imageRegistry, reference) !== undefined;
   const found = await withProgress("Looking up the digests", () => digestsOf(references, doesWithout));
-  const digests = { ...recorded, ...found };
-  const changed = references.filter((reference) => digests[reference] !== recorded[reference]);
-  writeFileSync(join(project, file), digestsText(digests));
+  const changed = recordDigests(found);
   if (options.json) {
     printJson({ digests: found, changed });
     return 0;
   }
-  for (const reference of changed) console.log(`${reference}@${digests[reference]}`);
-  console.log(
-    changed.length > 0
-      ? `${changed.length} of ${references.length} digests changed in ${file}. Review them with git diff, and run make golden.`
-      : `All ${references.length} digests in ${file} are up to date.`,
-  );
+  for (const reference of changed) console.log(`${reference}@${found[reference]}`);
+  console.log(recordedText(changed.length, references.length));
   return 0;
 }
+
+/** Pins references to these digests, and returns those whose digest has changed. */
+export function recordDigests(found: Digests): string[] {
+  writeFileSync(join(project, file), digestsText({ ...recorded, ...found }));
+  return Object.keys(found).filter((reference) => found[reference] !== recorded[reference]);
+}
+
+export const recordedText = (changed: number, all: number): string =>
+  changed > 0
+    ? `${changed} of ${all} digests changed in ${file}. Commit it; the next update deploys these images.`
+    : `All ${all} digests in ${file} are up to date.`;
 
 /** References without their recorded digests; not those that have one of their own, or that no server answers to. */
 export function referencesToPin(images: string[], digests: Digests): string[] {

@@ -121,11 +121,12 @@ test("What a registry refuses is said with its cause and a remedy", () => {
 test("After a push it is said what to set, and what the registry lacks", () => {
   const registry = "registry.example.org/cloud";
   assert.match(
-    afterPush(registry, "prod", []),
-    /Pulumi\.prod\.yaml:\n {2}genestack:imageRegistry: registry\S+cloud$/,
+    afterPush(registry, "prod", [], "").join(),
+    /Pulumi\.prod\.yaml, .*images update:\n {2}genestack:imageRegistry: registry\S+cloud$/,
   );
+  assert.deepEqual(afterPush(registry, "prod", [], registry), []);
   assert.match(
-    afterPush(registry, "prod", ["skyline:2025.1"]),
+    afterPush(registry, "prod", ["skyline:2025.1"], registry).join(),
     /lacks skyline:2025\.1.*\n {2}genestack images mirror registry\.example\.org\/cloud --stack prod$/,
   );
 });
