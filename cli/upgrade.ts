@@ -1,5 +1,5 @@
 import { newestRelease } from "../releases/maintenance";
-import { type UpgradeStep, upgradeSteps } from "../releases/upgrades";
+import type { UpgradeStep } from "../releases/upgrades";
 import type { ServiceName, Settings } from "../settings/schema";
 import { readTextFile } from "../settings/text-file";
 import { UsageError } from "./command";
@@ -10,7 +10,8 @@ import { fromNothing } from "./plan/preview";
 import { textOf } from "./plan/text";
 import { chooseStack, shortName, stackFile, stackFolder } from "./stack";
 import { type ApplyOptions, applyUpgrade } from "./upgrade/apply";
-import { readDraft, releasesOf } from "./upgrade/stack-file";
+import { stepsTo, upgradedText } from "./upgrade/path";
+import { readDraft } from "./upgrade/stack-file";
 
 export async function upgrade(
   target: string,
@@ -23,7 +24,7 @@ export async function upgrade(
   if (options.apply) return withResult(options, () => applyUpgrade(target, options));
   const stack = shortName(await chooseStack(options.stack));
   const settings = await readDraft(stack, readTextFile(stackFile(stack)).text);
-  const steps = upgradeSteps(releasesOf(settings), target);
+  const steps = stepsTo(settings, target);
   const plans = options.plans ? plansOf(stackFolder(), stack, steps) : undefined;
   const planned: (UpgradeStep & { plan?: Consequences })[] = [];
   for (const [index, step] of steps.entries()) {
@@ -36,7 +37,7 @@ export async function upgrade(
     console.log(plan ? `\n${textOf(stack, plan)}\n` : "");
   }
   if (options.json) printJson(planned);
-  else if (steps.length === 0) console.log(`All services have ${target} or a newer release.`);
+  else if (steps.length === 0) console.log(upgradedText(settings, target));
   return 0;
 }
 

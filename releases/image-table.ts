@@ -14,7 +14,7 @@ import type { Component, Release } from "./versions";
 /** What has one published image per OpenStack release. */
 export type ImageName = Component | "masakari-monitors";
 
-/** The published libvirt image, which serves all releases. */
+/** The published libvirt images. */
 export const publishedLibvirt: Contents = { has: ["QEMU's rbd driver"], lacks: ["swtpm"] };
 
 /** The `openstack` image that `genestack images push` builds: all services of a release but Skyline. */
@@ -31,6 +31,7 @@ export const ownOpenstack: Contents & { releases: Release[] } = {
     "iscsiadm",
     "lvm2",
     "mount.nfs",
+    "QEMU's rbd driver",
     "swtpm",
   ],
 };
@@ -45,7 +46,10 @@ export const publishedBuild = (name: ImageName, release: Release): PublishedBuil
 /** The reference of a published image, or the one it would have. */
 export function publishedReference(name: ImageName, release: Release): string {
   const { publisher, repository = name, tag } = publishedBuild(name, release) ?? publishedBuilds[name]![0];
-  // openstack-helm has no images of 2025.2 and later on Ubuntu 22.04 (jammy).
-  const variant = publisher === genestack ? "latest" : `ubuntu_${release < "2025.2" ? "jammy" : "noble"}`;
+  const variant = publisher === genestack ? "latest" : ubuntuOf(release);
   return `${publisher}/${repository}:${tag ?? `${release}-${variant}`}`;
 }
+
+/** The suffix of openstack-helm's tags, which names the Ubuntu release that it builds on. */
+export const ubuntuOf = (release: Release): string =>
+  `ubuntu_${release < "2025.2" ? "jammy" : release < "2026.2" ? "noble" : "resolute"}`;

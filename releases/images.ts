@@ -1,5 +1,5 @@
 import digests from "./digests.json";
-import { type ImageName, publishedBuild, publishedReference } from "./image-table";
+import { type ImageName, publishedBuild, publishedReference, ubuntuOf } from "./image-table";
 import { tableReleases } from "./publishers";
 import type { Component, Release } from "./versions";
 
@@ -20,7 +20,7 @@ export interface Images {
   /** OVN's databases, northd and controller. */
   ovn: string;
   openvswitch: string;
-  /** libvirtd and QEMU. */
+  /** libvirtd and QEMU. `libvirtImage` chooses a newer published one where Nova's release has it. */
   libvirt: string;
   envoyGateway: string;
   /** The proxies that Envoy Gateway makes. */
@@ -174,6 +174,12 @@ function openstackImage(name: ImageName, release: Release, registry: string): st
 /** The image with masakari-monitors, which public registries have apart from Masakari. */
 export const monitorsImage = (release: Release, registry: string): string =>
   pinned(openstackImage("masakari-monitors", release, registry));
+
+/** The image with libvirtd and QEMU for a release of Nova. openstack-helm builds one for each release since 2025.2. */
+export const libvirtImage = (release: Release, registry: string): string =>
+  registry === "" && release >= "2025.2"
+    ? pinned(`quay.io/airshipit/libvirt:${release}-${ubuntuOf(release)}`)
+    : images(registry).libvirt;
 
 /** The image with the disk of Octavia's amphorae, named by the version of their agent. No public registry has one. */
 export const amphoraImage = (registry: string): string | undefined =>

@@ -32,6 +32,8 @@ export interface PublishedBuild extends Contents {
   repository?: string;
   /** One tag for all releases. */
   tag?: string;
+  /** Values of `genestack:release` that have no usable image. The service then runs the last of `releases`. */
+  fallbackFor?: Release[];
 }
 
 /**

@@ -19,6 +19,7 @@ import type { UpdateOptions } from "../update/options";
 import { passphraseEnvironment } from "../update/passphrase";
 import { requireTerminal } from "../update/prompt";
 import { findTarget, type Target } from "../update/target";
+import { upgradedText } from "./path";
 import { pendingSettings } from "./pending";
 import { draftUpgrade, type Step, type Upgrade } from "./steps";
 import { awaitHealthy, runningImages, unpinRpcVersions } from "./workloads";
@@ -90,7 +91,7 @@ async function upgradeTarget(
     if (!isDeployed) return undefined;
     await checkHealth();
   }
-  console.log(`All services have ${release} or a newer release.`);
+  console.log(upgradedText(upgrade.settings, release));
   return { stack, release, steps: upgrade.steps.map(({ services, release }) => ({ services, release })) };
 }
 

@@ -1,10 +1,11 @@
 import { UserError } from "../../lib/error";
-import { releaseOf } from "../../releases/selection";
+import { inheritedRelease, releaseOf } from "../../releases/selection";
 import { tablesOf } from "../../releases/tables";
-import { type UpgradeStep, upgradeSteps } from "../../releases/upgrades";
+import type { UpgradeStep } from "../../releases/upgrades";
 import type { Settings } from "../../settings/schema";
 import { withSetting } from "../update/stack-file";
-import { readDraft, releasesOf, withRelease } from "./stack-file";
+import { stepsTo } from "./path";
+import { readDraft, withRelease } from "./stack-file";
 
 export interface Step extends UpgradeStep {
   /** The stack file after the step. */
@@ -16,6 +17,8 @@ export interface Step extends UpgradeStep {
 
 export interface Upgrade {
   steps: Step[];
+  /** The settings after the last step. */
+  settings: Settings;
   /** The last stack file, with `genestack:release` in place of the services' own releases. Undefined if there is nothing to do. */
   finalFile?: string;
 }
@@ -24,11 +27,11 @@ export interface Upgrade {
 export async function draftUpgrade(stack: string, file: string, release: string): Promise<Upgrade> {
   const steps: Step[] = [];
   let last = { file, settings: await readDraft(stack, file) };
-  for (const step of upgradeSteps(releasesOf(last.settings), release)) {
+  for (const step of stepsTo(last.settings, release)) {
     steps.push(await draftStep(stack, last, step));
     last = steps.at(-1)!;
   }
-  return { steps, finalFile: withCloudRelease(last, release) };
+  return { steps, settings: last.settings, finalFile: withCloudRelease(last, release) };
 }
 
 type Draft = Pick<Step, "file" | "settings">;
@@ -63,7 +66,8 @@ function withCloudRelease({ file, settings }: Draft, release: string): string | 
   return settings.services.reduce(
     (text, service) => {
       const own = releaseOf(settings, service);
-      return withRelease(text, service, own === release ? undefined : own);
+      const isInherited = own === inheritedRelease(settings, service, release);
+      return withRelease(text, service, isInherited ? undefined : own);
     },
     withSetting(file, "genestack:release", release),
   );

@@ -14,13 +14,23 @@ export function imageNeeds(spec: NovaSpec): ImageNeed[] {
 const diskNeeds = (setting: string): ImageNeed[] => [
   need(setting, "nova", "Ceph client", "instance disks in Ceph"),
   need(setting, "libvirt", "QEMU's rbd driver", "instance disks in Ceph"),
+  qemuImgNeed(setting, "snapshots and shelving without write access to Glance's pool"),
 ];
+
+/** Nova runs qemu-img on the disk in Ceph for these operations only. */
+const qemuImgNeed = (setting: string, purpose: string): ImageNeed => ({
+  ...need(setting, "nova", "QEMU's rbd driver", purpose),
+  optional: true,
+});
 
 function volumeNeeds(spec: NovaSpec): ImageNeed[] {
   if (!spec.settings.services.includes("cinder")) return [];
   return Object.entries(backendsOf(spec))
     .filter(([, { type }]) => type === "rbd")
-    .map(([name]) => need(`cinder.backends.${name}`, "libvirt", "QEMU's rbd driver", "attaching volumes"));
+    .flatMap(([name]) => [
+      need(`cinder.backends.${name}`, "libvirt", "QEMU's rbd driver", "attaching volumes"),
+      qemuImgNeed(`cinder.backends.${name}`, "extending attached encrypted volumes"),
+    ]);
 }
 
 function optionNeeds({ settings }: NovaSpec): ImageNeed[] {

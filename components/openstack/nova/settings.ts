@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { UserError } from "../../../lib/error";
 import { checkConfiguration, errorsOf, findingText } from "../../../releases/catalogue/check";
-import { images, pinned } from "../../../releases/images";
+import { libvirtImage, pinned } from "../../../releases/images";
 import { releaseOf } from "../../../releases/selection";
 import { labels } from "../../chart/name-settings";
 import type { CloudSpec } from "../../service/cloud-spec";
@@ -50,9 +50,10 @@ export const runsLibvirt = (spec: NovaSpec): boolean =>
   spec.settings.services.includes("nova") && computeOf(spec).driver === "libvirt";
 
 /** The image of libvirtd and QEMU. */
-export function libvirtImageOf({ imageRegistry, nova: { compute } }: NovaSpec["settings"]): string {
+export function libvirtImageOf(settings: NovaSpec["settings"]): string {
+  const { compute } = settings.nova;
   const own = compute?.driver === "libvirt" ? compute.image : undefined;
-  return own === undefined ? images(imageRegistry).libvirt : pinned(own);
+  return own === undefined ? libvirtImage(releaseOf(settings, "nova"), settings.imageRegistry) : pinned(own);
 }
 
 /** Mistakes in the options of compute groups. */

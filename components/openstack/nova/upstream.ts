@@ -13,7 +13,7 @@ export const upstream: Upstream = {
     },
   },
   images: {
-    nova: [airship(tableReleases, { has: ["Ceph client"], lacks: ["swtpm"] })],
+    nova: [airship(tableReleases, { has: ["Ceph client"], lacks: ["QEMU's rbd driver", "swtpm"] })],
   },
   forks: {
     "nova-conductor": [["conductor", "workers"]],

@@ -16,6 +16,8 @@ export const upstream: Upstream = {
   // Its library versions conflict with those of the other services.
   ownLock: true,
   images: {
-    skyline: [rackspace(["2024.2", "2025.1", "2026.1"]), airship(["2025.2"])],
+    // Rackspace's fork cannot be built with the constraints of 2026.1. airshipit's 2026.1 has the bundle of 2022, and its
+    // 2025.2 has OSSA-2026-006, so neither is the fallback.
+    skyline: [rackspace(["2024.2", "2025.1"], { fallbackFor: ["2026.1", "2026.2"] }), airship(["2025.2"])],
   },
 };

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, test } from "node:test";
+import { upgradedText } from "../../../cli/upgrade/path";
 import { withRelease } from "../../../cli/upgrade/stack-file";
+import { draftUpgrade } from "../../../cli/upgrade/steps";
 import { run } from "./run";
 import { calls, config, give, settings, stackFile, update, useStubs, writeStack } from "./stubs";
 
@@ -69,6 +71,25 @@ test("A service that is ahead keeps its release, also beside an encrypted value"
   deployed({ keystone });
   assert.match((await upgrade("2025.1")).out, /1\. placement to 2025\.1\n {2}2\. restart/);
   assert.deepEqual(settings()["genestack:keystone"], keystone);
+});
+
+test("With published images, Skyline stops at 2025.1, and needs no release of its own", async () => {
+  const file = "config:\n  genestack:footprint: base\n  genestack:domain: cloud.example.org\n";
+  const skylineOf = async (text: string) => {
+    const { steps, settings, finalFile } = await draftUpgrade("base", text, "2026.1");
+    const releases = steps.filter(({ services }) => services.includes("skyline")).map((step) => step.release);
+    return { releases, message: upgradedText(settings, "2026.1"), finalFile };
+  };
+  const published = await skylineOf(file);
+  assert.deepEqual(published.releases, ["2025.1"]);
+  assert.match(published.message, /except those without a published image: skyline\.$/);
+  assert.equal(published.finalFile, `${file}  genestack:release: 2026.1\n`);
+  assert.deepEqual((await draftUpgrade("base", published.finalFile, "2026.1")).steps, []);
+  const newer = await skylineOf(`${file}  genestack:release: "2025.2"\n`);
+  assert.deepEqual(newer.releases, []);
+  assert.match(newer.finalFile!, /genestack:skyline:\s+release: 2025\.2/);
+  const own = await skylineOf(`${file}  genestack:imageRegistry: registry.example.org\n`);
+  assert.deepEqual(own.releases, ["2025.1", "2026.1"]);
 });
 
 test("After a failed or killed update, a second run finishes it first, even on an unhealthy cloud", async () => {

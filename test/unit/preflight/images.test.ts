@@ -68,6 +68,7 @@ const oldSkyline = { skyline: { release: "2024.1" } };
 test("Without a cluster, default releases cause no request to a registry", async () => {
   assert.deepEqual(await findings({}), []);
   assert.deepEqual(await findings({ ...own, services: serviceNames, footprint: "aio" }), []);
+  assert.deepEqual(await findings({ release: "2026.1" }), []);
   await findings({ services: serviceNames });
   assert.deepEqual(asked, []);
 });
@@ -160,8 +161,8 @@ test("Ceph is accepted with the published images and with this project's", async
     glance: { stores: { ceph: { type: "rbd", ...pool } } },
     cinder: { backends: { rbd }, backup: { type: "rbd", ...pool } },
   };
-  await assertAccepted(ceph);
-  await assertAccepted({ ...ceph, ...own });
+  await assertWarned(ceph, /needs QEMU's rbd driver for extending attached encrypted volumes.*\/nova:/);
+  assert.deepEqual(await findings({ ...ceph, ...own }), []);
   const gnocchi = { services: ["keystone", "gnocchi"], gnocchi: { store: { type: "ceph", ...pool } } };
   await assertAccepted({ ...own, ...gnocchi });
 });
@@ -196,10 +197,10 @@ test("An emulated TPM is refused without swtpm, also in a compute group", async 
   await assertAccepted({ nova: { config: { "nova.conf": { libvirt: { swtpm_enabled: false } } } } });
 });
 
-test("Instance disks in Ceph are accepted with all default images", async () => {
+test("Instance disks in Ceph are accepted, with a warning where Nova's image cannot take their snapshots", async () => {
   const nova = { config: { "nova.conf": { libvirt: { images_type: "rbd" } } } };
-  await assertAccepted({ ...own, nova });
-  await assertAccepted({ nova });
+  assert.deepEqual(await findings({ ...own, nova }), []);
+  await assertWarned({ nova }, /needs QEMU's rbd driver for snapshots .*\/nova:.*images push/);
 });
 
 test("Ironic is refused where building an ISO is the only way to boot the agent", async () => {

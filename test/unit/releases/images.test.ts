@@ -19,6 +19,7 @@ test("The public registries have an image for each service", () => {
   assert.equal(openstack("nova", "2024.1"), "quay.io/airshipit/nova:2024.1-ubuntu_jammy");
   assert.equal(openstack("nova", "2025.1"), "quay.io/airshipit/nova:2025.1-ubuntu_jammy");
   assert.equal(openstack("nova", "2025.2"), "quay.io/airshipit/nova:2025.2-ubuntu_noble");
+  assert.equal(openstack("nova", "2026.2"), "quay.io/airshipit/nova:2026.2-ubuntu_resolute");
   assert.notEqual(openstack("keystone", "2024.1"), openstack("nova", "2024.1"));
   assert.match(openstack("skyline", "2024.2"), /\/skyline:2024\.2-latest$/);
   assert.match(openstack("octavia", "2024.1"), /^ghcr\.io\/rackerlabs\/.*\/octavia:2024\.1-latest$/);
@@ -63,9 +64,9 @@ test("A published image can stand in for one of a registry of one's own, but not
 });
 
 test("A release that no job built is not published; one that the table does not cover may be", () => {
-  assert.equal(isPublished("skyline", "2024.1"), false);
+  for (const release of ["2024.1", "2026.1"]) assert.equal(isPublished("skyline", release), false);
   assert.equal(isPublished("octavia", "2025.2"), false);
-  for (const release of ["2024.2", "2025.1", "2026.1"]) assert.ok(isPublished("skyline", release));
+  for (const release of ["2024.2", "2025.1"]) assert.ok(isPublished("skyline", release));
   assert.ok(isPublished("nova", "2025.2"));
   assert.ok(isPublished("octavia", "2099.1"));
 });
