@@ -39,13 +39,20 @@ async function hosts(): Promise<{ name: string; on_maintenance: boolean }[]> {
   return (await Promise.all(found)).flat();
 }
 
-test("A node with a server loses its power: the server runs on the other one", async (context) => {
+test("A node with an instance loses its power: once it is fenced, the instance runs on the other one", async (context) => {
   const what = ["--image", "tiny", "--flavor", "m1.tiny", "--security-group", "pings"];
   const where = ["--nic", `net-id=external,v4-fixed-ip=${address}`, "--host", lost];
   process.env.OS_COMPUTE_API_VERSION = "2.74";
   await run("openstack", ["server", "create", ...what, ...where, "--wait", "kept"], { timeout: 300 });
-  const start = Date.now();
   await run("genestack", ["local", "node", "stop", "1"], { timeout: 300 });
+  await eventually("Masakari waits for the fence", 290, async () =>
+    (await kubectl("logs", "-n", "openstack", "deployment/masakari-hostmonitor")).includes(
+      `${lost} is lost;`,
+    ),
+  );
+  assert.deepEqual(await openstack("notification", "list"), []);
+  const start = Date.now();
+  await kubectl("taint", "node", lost, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute");
   await eventually("the server runs elsewhere", 600, async () => {
     const { status, ...found } = await openstack("server", "show", "kept");
     return status === "ACTIVE" && found["OS-EXT-SRV-ATTR:host"] === home;

@@ -1,4 +1,4 @@
-import type { z } from "zod";
+import { z } from "zod";
 import { monitorsImage, pinned } from "../../../releases/images";
 import { releaseOf } from "../../../releases/selection";
 import type { CloudSpec } from "../../service/cloud-spec";
@@ -17,7 +17,9 @@ export const endpoints = {
   },
 };
 
-const settings = purgingSettings.extend({ monitorsImage: imageReference.optional() }).default({});
+const settings = purgingSettings
+  .extend({ monitorsImage: imageReference.optional(), fencing: z.enum(["taint", "external"]).optional() })
+  .default({});
 
 export type MasakariSpec = NovaSpec & CloudSpec<{ masakari: z.output<typeof settings> }>;
 

@@ -16,6 +16,11 @@ export interface MasakariArgs<Given = object> extends OpenStackServiceArgs<Check
   keystone: IdentityService;
   /** Watches the servers of compute nodes with libvirt. Default: only whole nodes are watched. */
   monitor?: InstanceMonitorArgs;
+  /**
+   * How a lost node is known to be powered off. `taint`: it has the taint node.kubernetes.io/out-of-service. `external`: the
+   * site fences every node within a minute of its loss. Default: taint.
+   */
+  fencing?: "taint" | "external";
 }
 
 /** Masakari: starts the servers of a lost compute node on others. https://docs.openstack.org/masakari/latest/ */
@@ -27,7 +32,12 @@ export class Masakari<const Given = object> extends OpenStackService {
   static install({ args, opts, get, ...spec }: InstallContext<MasakariSpec>): Masakari {
     const image = monitorsImageOf(spec);
     const monitor = image === undefined ? undefined : { image, nodes: computeOf(spec).nodes };
-    return new Masakari("masakari", { ...args("masakari"), monitor, after: get("nova").ready }, opts);
+    const { fencing } = spec.settings.masakari;
+    return new Masakari(
+      "masakari",
+      { ...args("masakari"), monitor, fencing, after: get("nova").ready },
+      opts,
+    );
   }
 }
 
@@ -42,9 +52,10 @@ export function masakari({
   region,
   keystone,
   monitor,
+  fencing = "taint",
   release = "",
   purgeAfterDays = 30,
-}: Pick<MasakariArgs, "region" | "monitor" | "purgeAfterDays"> & {
+}: Pick<MasakariArgs, "region" | "monitor" | "fencing" | "purgeAfterDays"> & {
   keystone: Pick<IdentityService, "internalUrl">;
   release?: string;
 }) {
@@ -76,7 +87,7 @@ export function masakari({
       }),
       // Masakari's own, which asks Kubernetes, came with 2025.2.
       hostmonitor: {
-        command: () => pythonCommand("lost_nodes.py", `/etc/masakari/${file}`, region),
+        command: () => pythonCommand("lost_nodes.py", `/etc/masakari/${file}`, region, fencing),
         // One of them may be on the node that is lost.
         scales: "by hand",
         clusterRules: [{ apiGroups: [""], resources: ["nodes"], verbs: ["list"] }],

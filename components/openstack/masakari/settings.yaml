@@ -1,5 +1,9 @@
 masakari:
   description: Masakari, the instance high availability service.
+masakari.fencing:
+  description: How a lost node is known to be powered off before its instances are evacuated. With taint, it has the taint node.kubernetes.io/out-of-service. With external, you guarantee that it is off a minute after its loss.
+  default: "`taint`"
+  example: external
 masakari.monitorsImage:
   description: Container image with masakari-monitors.
   default: The release's image

@@ -18,6 +18,9 @@ interface Cloud {
   locks?: Record<string, (string | null)[]>;
   /** Those that Masakari knows, in the segment `nodes`. */
   hosts?: Record<string, Host>;
+  /** Nodes without the taint out-of-service. */
+  unfenced?: string[];
+  fencing?: "taint" | "external";
 }
 
 /** What lost_nodes.py tells Masakari about such a cloud. */
@@ -36,7 +39,9 @@ def node(name, seconds):
     if name == "without-runtime":
         ready["status"] = "False"
     labels = {"topology.kubernetes.io/zone": "north"} if name.startswith("north") else {}
-    return {"metadata": {"name": name, "labels": labels}, "status": {"conditions": [ready]}}
+    keys = ["unreachable"] if name in cloud.get("unfenced", []) else ["unreachable", "out-of-service"]
+    spec = {"taints": [{"key": f"node.kubernetes.io/{key}"} for key in keys]} if seconds else {}
+    return {"metadata": {"name": name, "labels": labels}, "spec": spec, "status": {"conditions": [ready]}}
 
 class Masakari:
     said = []
@@ -67,7 +72,7 @@ def nova_get(path, params, microversion=None):
         assert (params["locked_by"], microversion) == ("admin", "2.73")
         return answer({"servers": [{"locked_reason": one} for one in cloud.get("locks", {}).get(params["host"], [])]})
     return answer({"servers": disabled[params["host"]]} if path == "/servers" else {"services": services})
-lost_nodes.watch(Masakari(), Module(get=nova_get), now)
+lost_nodes.watch(Masakari(), Module(get=nova_get), now, cloud.get("fencing", "taint"))
 print(json.dumps(Masakari.said))`;
   const { code, stdout, stderr } = await python(["-c", script, programs, JSON.stringify(cloud)]);
   assert.equal(code, 0, stderr);
@@ -144,6 +149,19 @@ test(
     );
   },
 );
+
+test("A lost node is evacuated only once it is fenced, unless the site fences", { skip }, async () => {
+  const cloud: Cloud = {
+    nodes: { partitioned: 600, off: 600 },
+    services: { partitioned: "down", off: "down" },
+    hosts: { partitioned: {}, off: {} },
+    unfenced: ["partitioned"],
+  };
+  const evacuated = async (given: Cloud) =>
+    (await told(given)).map(([, , { notification }]) => notification.hostname).sort();
+  assert.deepEqual(await evacuated(cloud), ["off"]);
+  assert.deepEqual(await evacuated({ ...cloud, fencing: "external" }), ["off", "partitioned"]);
+});
 
 test("Masakari is told once", { skip }, async () => {
   const said = await told({

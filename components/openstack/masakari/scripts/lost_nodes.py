@@ -3,7 +3,10 @@
 A node is lost once Kubernetes has missed it for a minute and Nova misses it as well: if only one of the two does, the way
 there may be broken, and servers run on. Masakari knows the nodes that Nova knows. They are in segments by their zones.
 
-Usage: lost_nodes.py CONFIGURATION REGION
+Both also miss a node that is only partitioned, whose instances still write to their disks. So a lost node is evacuated only once it
+is fenced. With FENCING=taint, Kubernetes' out-of-service taint confirms that; with FENCING=external, the site guarantees it.
+
+Usage: lost_nodes.py CONFIGURATION REGION FENCING
 """
 
 import calendar
@@ -23,6 +26,8 @@ Api = keystoneauth1.adapter.Adapter
 Node = dict[str, typing.Any]
 
 ZONE = "topology.kubernetes.io/zone"
+# https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown
+OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
 # As long as Kubernetes itself waits before it starts the pods of such a node elsewhere.
 PATIENCE = 60
 INTERVAL = 10
@@ -37,6 +42,10 @@ def is_missed(node: Node, now: float) -> bool:
     if ready is None or ready["status"] != "Unknown":
         return False
     return now - calendar.timegm(time.strptime(ready["lastTransitionTime"], f"{TIME}Z")) >= PATIENCE
+
+
+def is_fenced(node: Node, fencing: str) -> bool:
+    return fencing == "external" or any(taint["key"] == OUT_OF_SERVICE for taint in node["spec"].get("taints", []))
 
 
 def segment_of(node: Node) -> str:
@@ -89,7 +98,7 @@ def has_moved_instances(nova: Api, name: str) -> bool:
     return any(moved_lock.has_moved(server.get("locked_reason")) for server in servers)
 
 
-def watch(masakari: Api, nova: Api, now: float) -> None:
+def watch(masakari: Api, nova: Api, now: float, fencing: str) -> None:
     nodes = {node["metadata"]["name"]: node for node in kubernetes_api.call("/api/v1/nodes")["items"]}
     services = nova.get("/os-services", params={"binary": "nova-compute"}).json()["services"]
     computes = {service["host"]: service for service in services}
@@ -100,7 +109,9 @@ def watch(masakari: Api, nova: Api, now: float) -> None:
         is_lost = computes[name]["state"] == "down" and is_missed(nodes[name], now)
         if not is_lost or hosts[name]["on_maintenance"] or is_drained(nova, computes[name]):
             continue
-        if has_moved_instances(nova, name):
+        if not is_fenced(nodes[name], fencing):
+            print(f"{name} is lost; to evacuate it, power it off and taint it with {OUT_OF_SERVICE}", flush=True)
+        elif has_moved_instances(nova, name):
             print(f"{name} is lost, but is not evacuated; see {moved_lock.SECTION}", flush=True)
         else:
             notify(masakari, name, now)
@@ -111,14 +122,14 @@ def watch(masakari: Api, nova: Api, now: float) -> None:
         print(f"{name} is no longer a compute node", flush=True)
 
 
-def main(configuration: str, region: str) -> None:
+def main(configuration: str, region: str, fencing: str) -> None:
     # The first process of a container ignores signals that it has no handler for.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit())
     masakari, nova = (own_user.api(configuration, region, service) for service in ("instance-ha", "compute"))
     while True:
         pathlib.Path("/tmp/tried").touch()
         try:
-            watch(masakari, nova, time.time())
+            watch(masakari, nova, time.time(), fencing)
             pathlib.Path("/tmp/watched").touch()
         except (keystoneauth1.exceptions.ClientException, OSError) as error:
             # A service that is away, or one of them just when a node is lost.
