@@ -1,4 +1,5 @@
 import type { KubeObject } from "../../components/chart/object";
+import { scaleDownDisabled } from "../../components/openstack/nova/scale-down-guard";
 import { UserError } from "../../lib/error";
 import { didYouMean } from "../../lib/nearest";
 import { list } from "../kubectl";
@@ -16,6 +17,7 @@ export interface NodeState extends Host {
   gatewayPorts?: string[];
   outdatedPods: KubeObject[];
   lvmBackends: string[];
+  isScaleDownDisabled: boolean;
   /** Undefined unless asked for, and if its Node was deleted. */
   labels?: LabelPlan;
 }
@@ -43,6 +45,7 @@ export async function inspect(name: string, openstack: OpenStack, readsLabels: b
     gatewayPorts: isRunning && isGateway(pods) ? await gatewayPorts(name) : undefined,
     outdatedPods: isRunning ? (await outdated(pods)).map((daemonSet) => pods[daemonSet]!) : [],
     lvmBackends: await lvmBackends(name),
+    isScaleDownDisabled: node?.metadata.annotations?.[scaleDownDisabled] === "true",
     labels: readsLabels && node ? await inspectLabels(node) : undefined,
   };
 }

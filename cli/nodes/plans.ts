@@ -1,3 +1,4 @@
+import { scaleDownDisabled } from "../../components/openstack/nova/scale-down-guard";
 import { UserError } from "../../lib/error";
 import { kubectl } from "../kubectl";
 import { moveGateways, restoreGateway } from "./gateways";
@@ -57,6 +58,11 @@ export const removePlan: Planner = (node, openstack) => {
   steps.push({ title: "Delete its compute service from Nova", run: () => openstack("deleteService") });
   if (!networkStays)
     steps.push({ title: "Delete its agents from Neutron", run: () => openstack("deleteAgents") });
+  if (node.isScaleDownDisabled)
+    steps.push({
+      title: "Let the cluster autoscaler delete the node",
+      run: async () => void (await kubectl(["annotate", "node", node.name, `${scaleDownDisabled}-`])),
+    });
   const blockers =
     computeStays || (networkStays && !node.service && keys.length === 0)
       ? [

@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { apiPorts } from "../../../releases/services";
+import { registerObject } from "../../chart";
 import { podNames } from "../../chart/stateful-set";
 import type { Credentials } from "../../infrastructure/credentials";
 import { untilListening } from "../../service/await-connections";
@@ -28,6 +29,7 @@ import { certificates, certificatesJob, serversMove } from "./migration";
 import { nodeCertificates } from "./node-certificates";
 import { fileLayout, schedulerFile } from "./program-files";
 import { reservationFilters } from "./reservations";
+import { scaleDownGuard, scaleDownGuardPolicy } from "./scale-down-guard";
 import { computeOf, libvirtImageOf, type NovaSpec } from "./settings";
 import { usesVencrypt, vencryptClient } from "./vencrypt";
 
@@ -55,6 +57,9 @@ export class Nova<const Given = {}> extends OpenStackService {
   constructor(name: string, args: NovaArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     const { metadataSecret, metadataCredentials } = args.neutron;
     super("Nova", name, nova(args), { ...args, reads: { [metadataSecret]: metadataCredentials } }, opts);
+    if (args.compute.driver === "libvirt")
+      for (const object of scaleDownGuardPolicy(args.namespace))
+        registerObject(`${name}-${object.kind.toLowerCase()}`, object, { parent: this });
   }
 
   static install({ args, opts, get, ...spec }: InstallContext<NovaSpec>): Nova {
@@ -233,6 +238,7 @@ export function nova(args: NovaSurroundings) {
         ? { novncproxy: novncproxy(vencrypt ? vencryptClient(vnc) : {}, logLevels) }
         : {}),
       ...agents,
+      ...(isLibvirt ? scaleDownGuard(compute) : {}),
       ...certified?.workloads,
       ...machines?.workloads,
     },

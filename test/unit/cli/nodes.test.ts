@@ -24,6 +24,7 @@ const node: NodeState = {
   gatewayPorts: ["cr-lrp-1"],
   outdatedPods: [{ apiVersion: "v1", kind: "Pod", metadata: { name: "ovn-vswitchd-x" } }],
   lvmBackends: [],
+  isScaleDownDisabled: false,
   labels: { keys: ["compute"], siteDaemonSets: [], computeStays: false, networkStays: false },
 };
 const down = { ...node.service!, isUp: false };
@@ -61,6 +62,13 @@ test("On a node that is down, evacuation is advised only where Nova accepts it a
   assert.match(blocker({ status: "VERIFY_RESIZE", isOnNode: false }), /give up the instance's migration/);
   assert.match(blocker({ isBound: true }), /affinity group first/);
   assert.match(blocker({ hasMoved: true, blocker: "it has moved" }), /\(ACTIVE\): it has moved$/);
+});
+
+test("A removal ends by giving the node up to the cluster autoscaler, which a drain does not", async () => {
+  const protectedNode = { ...node, isScaleDownDisabled: true };
+  await removePlan(protectedNode, openstack).steps.at(-1)!.run();
+  assert.match(calls(), /annotate node compute-7 cluster-autoscaler.kubernetes.io\/scale-down-disabled-/);
+  assert.doesNotMatch(JSON.stringify(drainPlan(protectedNode, openstack)), /autoscaler/);
 });
 
 test("A host of Blazar is not removed, and a removal names the aggregates that the node leaves", () => {
