@@ -14,7 +14,7 @@ config:
   genestack:domain:
     description: DNS domain of the public endpoints, or a node's IPv4 address to use NodePorts instead.
   genestack:release:
-    description: OpenStack release of all services that do not set their own. If empty, each service's default release is used.
+    description: OpenStack release of all services that do not set their own. If empty, each service's default release is used. A new base must set it.
     default: ""
   genestack:region:
     description: Name of the OpenStack region.
@@ -33,7 +33,7 @@ config:
     default: {}
   genestack:internalTls:
     description: Whether connections between the services, and to MariaDB, RabbitMQ and memcached, use TLS. To use an existing ClusterIssuer, set issuer to its name.
-    default: "false"
+    default: {}
   genestack:nodeCertificates:
     description: Whether each node has its own certificates for libvirt and OVN, and OVN enforces RBAC. Before you change it on a running cloud, read docs/security.md.
     default: "false"

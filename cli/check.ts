@@ -13,7 +13,7 @@ export async function check(options: StackOption & JsonOption): Promise<number> 
   const settings = await settingsOf(stack);
   const findings = await withProgress("Checking the cluster", async () => {
     const cluster = await readCluster(settings);
-    const found = await findingsOn(cluster, { settings, footprint: footprintOf(settings) });
+    const found = await findingsOn(cluster, { settings, footprint: footprintOf(settings) }, undefined, stack);
     // The pod that tests Ceph cannot start without the keyrings.
     return cluster.ceph?.length ? found : [...found, ...(await cephFindings(settings))];
   });

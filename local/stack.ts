@@ -17,7 +17,11 @@ export interface Stack {
   name: string;
   /** Environment of every pulumi command (local/environment.ts). */
   env: Record<string, string>;
+  /** A file with its settings. Default: its stack file. */
+  file?: string;
 }
+
+const configFlags = ({ file }: Stack): string[] => (file === undefined ? [] : [`--config-file=${file}`]);
 
 const stackFile = (stack: Stack) => join(project, `Pulumi.${stack.name}.yaml`);
 const pulumi = (stack: Stack, args: string[], input?: string) =>
@@ -144,7 +148,7 @@ const forced = (stack: Stack): Record<string, string> =>
 /** What a stack is configured to be, as the program reads it. */
 export async function stackSettings(stack: Stack): Promise<Settings> {
   const overlay = overlayOf(stack.name, stack.env.GENESTACK_OVERLAY ?? "");
-  return settingsFrom(await pulumi(stack, [...listConfig]), overlay);
+  return settingsFrom(await pulumi(stack, [...listConfig, ...configFlags(stack)]), overlay);
 }
 
 /** Lists the configuration for `settingsFrom`, with the defaults of Pulumi.yaml and with secrets. */
@@ -174,6 +178,7 @@ const withoutCheckpoints = { PULUMI_SKIP_CHECKPOINTS: "true" };
 export async function updateStack(stack: Stack, isTrial = false): Promise<void> {
   const log = join(state, "logs", "pulumi-up.log");
   const args = ["up", "--stack", stack.name, "--yes", "--suppress-outputs", "--non-interactive"];
+  args.push(...configFlags(stack));
   const isThere = Object.keys(await stackOutputs(stack)).length > 0;
   if (!isThere) args.push("--skip-preview");
   const writesOnce = isTrial && !isThere;

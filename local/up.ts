@@ -63,6 +63,8 @@ export interface UpOptions extends Partial<ClusterOptions> {
   nodes?: number;
   /** Settings over those of the stack, as GENESTACK_OVERLAY names them. Default: those of the cluster. */
   overlay?: string;
+  /** A file with the stack's settings. Default: its stack file. */
+  file?: string;
 }
 
 /** The recipe of `make up`. Every step is skipped when its result is there. Returns the environment for clients. */
@@ -71,7 +73,7 @@ export function up(options: UpOptions): Promise<Record<string, string>> {
     const start = Date.now();
     const local = options.cluster === "local";
     const { nodes, env, settings } = await prepareCluster(options);
-    const stack = { name: options.stack, env };
+    const stack = { name: options.stack, env, file: options.file };
     const wasFake = local && hasServers(settings) && (await hasFakeDriver(env));
     if (wasFake) await leaveFakeDriver(nodes, env);
     await step(`pulumi up --stack ${stack.name}`, () => updateStack(stack, local));
@@ -107,7 +109,7 @@ async function prepareCluster(options: UpOptions): Promise<PreparedCluster> {
   const clusterOptions = local ? optionsToStart(options, keptOptions(), nodes.length) : undefined;
   const env = await prepareTools(options.cluster, nodes);
   if (options.overlay) env.GENESTACK_OVERLAY = options.overlay;
-  const stack = { name: options.stack, env };
+  const stack = { name: options.stack, env, file: options.file };
   await prepareStack(stack);
   if (nodes.length > 1 && !options.overlay) {
     // The overlay for Ceph is invalid if the stack no longer has Ceph.

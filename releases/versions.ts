@@ -23,6 +23,9 @@ export const versions = {
   zaqar: "2025.1",
 } as const;
 
+/** The release that Pulumi.aio.yaml and Pulumi.base.yaml set, and that the tests run. */
+export const shippedRelease = "2026.1";
+
 /** A component of OpenStack with a release of its own. */
 export type Component = keyof typeof versions;
 

@@ -11,8 +11,8 @@ domain:
   description: DNS domain of the public endpoints, or a node's IPv4 address to use NodePorts instead.
   example: cloud.example.org
 release:
-  description: OpenStack release of all services that do not set their own. If empty, each service's default release is used.
-  example: "2025.1"
+  description: OpenStack release of all services that do not set their own. If empty, each service's default release is used. A new base must set it.
+  example: "2026.1"
 region:
   description: Name of the OpenStack region.
   example: dfw
@@ -38,6 +38,7 @@ services:
   example: [keystone, glance]
 internalTls:
   description: Whether connections between the services, and to MariaDB, RabbitMQ and memcached, use TLS. To use an existing ClusterIssuer, set issuer to its name.
+  default: "`false`; a new base must set it"
   type: boolean or object
   alsoAccepts: { type: boolean }
   whole: true
@@ -295,12 +296,13 @@ backup:
   description: Target, schedule and retention of the database backups.
 backup.target:
   description: Where backups are stored. With s3, the binary log is stored too, for point-in-time restores.
-  default: "A volume: 50Gi in base, 5Gi in aio"
+  default: A volume; a new base must set it
 backup.target.type:
   description: A volume in the cluster, or an S3 bucket.
   example: s3
 backup.target.size:
   description: Size of the volume.
+  default: "`50Gi` in base, `5Gi` in aio"
   example: 100Gi
 backup.target.secret:
   description: Secret with accessKey, secretKey, encryptionKey and, for a private CA, ca.crt.
@@ -358,6 +360,7 @@ monitoring:
   description: Prometheus, Alertmanager, alerts and dashboards.
 monitoring.enabled:
   description: Whether to deploy them.
+  default: "`false`; a new base must set it"
   example: true
 monitoring.retention:
   description: How long metrics are kept, as far as they fit into 80% of the volume.

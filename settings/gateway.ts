@@ -69,15 +69,16 @@ const ownGateway = z
       });
   });
 
-const isEmpty = (value: unknown) =>
-  typeof value === "object" && value !== null && Object.keys(value).length === 0;
+/** Pulumi.yaml declares {} as the default of a setting that has none. */
+const unsetIfEmpty = (value: unknown): unknown =>
+  typeof value === "object" && value !== null && Object.keys(value).length === 0 ? undefined : value;
 
 /**
  * A Gateway that is made, by the controller of a class or by one that is installed for it, or one that is there. {}, which
  * Pulumi.yaml has, is none.
  */
 export const gateway = z.preprocess(
-  (value) => (isEmpty(value) ? undefined : value),
+  unsetIfEmpty,
   z
     .union([
       ownGateway,
@@ -89,9 +90,12 @@ type GatewaySettings = z.output<typeof gateway>;
 export type CertificateSettings = z.output<typeof certificate>;
 
 /** Whether services speak TLS with each other: with certificates of this stack's, or of a ClusterIssuer that is there. */
-export const internalTls = z
-  .union([z.stringbool({ truthy: ["true"], falsy: ["false"] }), z.strictObject({ issuer: objectName })])
-  .default(false);
+export const internalTls = z.preprocess(
+  unsetIfEmpty,
+  z
+    .union([z.stringbool({ truthy: ["true"], falsy: ["false"] }), z.strictObject({ issuer: objectName })])
+    .optional(),
+);
 
 /** The GatewayClass of the controller that the stack installs. */
 export const gatewayClass = "genestack";
@@ -103,7 +107,7 @@ export const installsGateway = (gateway: GatewaySettings): boolean =>
 /** Whether cert-manager is installed: who names an issuer has it. */
 export const installsCertManager = (settings: {
   gateway?: GatewaySettings;
-  internalTls: z.output<typeof internalTls>;
+  internalTls?: z.output<typeof internalTls>;
 }): boolean => settings.internalTls === true || certificateNeedsManager(settings.gateway);
 
 const certificateNeedsManager = (gateway: GatewaySettings): boolean =>

@@ -122,7 +122,7 @@ export const schema = z.strictObject({
   /** Metrics, alerts and dashboards. */
   monitoring: z
     .strictObject({
-      enabled: z.boolean().default(false),
+      enabled: z.boolean().optional(),
       retention: z
         .string()
         .regex(/^[1-9]\d*[hdwy]$/, "a duration such as 48h, 15d, 8w or 1y")

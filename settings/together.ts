@@ -24,7 +24,7 @@ function checkGateway({ gateway, domain }: Settings): void {
 }
 
 function checkInternalTls({ gateway, internalTls, domain }: Settings): void {
-  if (internalTls === false) return;
+  if (!internalTls) return;
   if (isIPv4(domain))
     throw new UserError("genestack:internalTls needs hostnames, but genestack:domain is an IP address", {
       why: "clients of the NodePorts would get certificates that are valid only for Service names",

@@ -5,7 +5,7 @@ import { type Access, s3, s3Bucket } from "../service/storage";
 /** Where restore points lie. */
 export const backupTarget = z.discriminatedUnion("type", [
   /** A volume of the cluster, which is lost with it. */
-  z.strictObject({ type: z.literal("volume"), size: anySize }),
+  z.strictObject({ type: z.literal("volume"), size: anySize.optional() }),
   /** The Secret also has `encryptionKey`, and `ca.crt` if a private CA signed the store's certificate. */
   s3Bucket.extend({
     type: z.literal("s3"),
@@ -16,7 +16,12 @@ export const backupTarget = z.discriminatedUnion("type", [
       .optional(),
   }),
 ]);
-export type BackupTarget = z.output<typeof backupTarget>;
+type Given = z.output<typeof backupTarget>;
+export type BackupTarget = Extract<Given, { type: "s3" }> | { type: "volume"; size: string };
+
+/** The target that the settings name, or a volume. `size` is the footprint's. */
+export const targetOf = (given: Given | undefined, size = "50Gi"): BackupTarget =>
+  given?.type === "s3" ? given : { type: "volume", size: given?.size ?? size };
 
 /** The Secret with the key that encrypts restore points. */
 export interface EncryptionKey {
@@ -34,7 +39,7 @@ export const encryptionKeyOf = (target: BackupTarget): EncryptionKey =>
     : { secret: volumeKeySecret, key: "key", made: true };
 
 /** Whether changes are saved as they come: a volume of the cluster would be lost with what it is to replace. */
-export const hasLog = ({ type }: BackupTarget): boolean => type === "s3";
+export const hasLog = ({ type }: Given): boolean => type === "s3";
 
 /** Where a volume with them is mounted. */
 const path = "/var/lib/restore-points";

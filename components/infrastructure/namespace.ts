@@ -1,3 +1,4 @@
+import { shippedRelease } from "../../releases/versions";
 import type { KubeObject } from "../chart";
 
 /** Not `monitoring`, which many clusters have for their own. */
@@ -17,8 +18,11 @@ const podSecurity = {
 export type NamespaceName = keyof typeof podSecurity;
 
 /** The namespaces that a cloud has. */
-export const namespacesOf = ({ monitoring }: { monitoring: { enabled: boolean } }): NamespaceName[] =>
+export const namespacesOf = ({ monitoring }: { monitoring: { enabled?: boolean } }): NamespaceName[] =>
   monitoring.enabled ? ["openstack", "operators", monitoringNamespace] : ["openstack", "operators"];
+
+/** On the namespace `openstack`: the release that this project's stack files set at the cloud's last update. */
+export const shippedReleaseAnnotation = "genestack.io/shipped-release";
 
 /** A namespace of the cloud. */
 export const namespaceObject = (name: NamespaceName): KubeObject => ({
@@ -30,5 +34,6 @@ export const namespaceObject = (name: NamespaceName): KubeObject => ({
       "app.kubernetes.io/part-of": "genestack",
       "pod-security.kubernetes.io/enforce": podSecurity[name],
     },
+    ...(name === "openstack" && { annotations: { [shippedReleaseAnnotation]: shippedRelease } }),
   },
 });

@@ -5,6 +5,7 @@ import type { Spec } from "../../settings/footprints";
 import { backupImageOf, releaseOf } from "../../settings/images";
 import { keySecrets } from "../../settings/services";
 import { Backups } from "../backup";
+import { targetOf } from "../backup/target";
 import type { Cache, Database } from "../infrastructure";
 
 /** Saves the databases of the services that the settings name; undefined where they name none. */
@@ -24,7 +25,7 @@ export function createBackups(
       ...{ namespace: "openstack", requests: footprint.requests, cloud: settings.domain },
       ...{ ...around, ...backup },
       restore: point === undefined ? undefined : { point, ...restore },
-      target: backup.target ?? { type: "volume", size: footprint.backups ?? "50Gi" },
+      target: targetOf(backup.target, footprint.backups),
       images: { mariadb: images(settings.imageRegistry).mariadb, openstack },
       releases: Object.fromEntries(releases),
       keys: keySecrets({ settings, footprint }),

@@ -37,7 +37,7 @@ export function createControllers(
           ...{ ...common, pullSecret: pullSecretFor(settings) },
           images: { controller: image.envoyGateway, proxy: image.envoy },
           proxies: footprint.service,
-          tlsToServices: internalTls !== false,
+          tlsToServices: Boolean(internalTls),
           clusterDomain: settings.clusterDomain,
           placement: controlPlanePlacement(settings),
           externalTrafficPolicy: own?.externalTrafficPolicy,

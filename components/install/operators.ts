@@ -67,7 +67,7 @@ function createInternalCa(
   { internalTls, clusterDomain }: Settings,
   opts: pulumi.ComponentResourceOptions,
 ): InternalAuthority | undefined {
-  if (internalTls === false) return undefined;
+  if (!internalTls) return undefined;
   const args = {
     ...(internalTls === true ? {} : internalTls),
     namespace: "operators",

@@ -1,7 +1,7 @@
 import { type Kubectl, kubectlWith } from "../../lib/kubectl";
 import type { Settings } from "../../settings/schema";
 import type { KubeObject } from "../chart";
-import { namespacesOf } from "../infrastructure/namespace";
+import { namespacesOf, shippedReleaseAnnotation } from "../infrastructure/namespace";
 import { keyringFindings } from "./ceph";
 import { readClusterDomains } from "./domain";
 import { readApiServiceIp } from "./ip-family";
@@ -53,6 +53,8 @@ export interface Cluster {
   pendingCertificates: Record<string, string>;
   secrets: Secrets;
   migrations: Migration[];
+  /** The release that this project's stack files set at the cloud's last update. */
+  shippedRelease?: string;
   /** Those in the namespace of the services. */
   daemonSets?: KubeObject[];
   /** Deployments and StatefulSets in all namespaces of the cloud. */
@@ -108,6 +110,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     podRoles,
     ovnReplicas,
     prometheusOperator,
+    [namespace],
     may,
   ] = await Promise.all([
     readNodes,
@@ -156,6 +159,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     monitoring.enabled && apis.includes("monitoring.coreos.com")
       ? readPrometheusOperator(kubectl)
       : undefined,
+    items(kubectl, "namespaces", "--field-selector=metadata.name=openstack"),
     // It exits with 1 for a "no".
     kubectl("auth", "can-i", "*", "*", "--all-namespaces").catch(() => "no"),
   ]);
@@ -178,6 +182,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     pendingCertificates: pending,
     secrets,
     migrations: withDeletedMigrations(migrationsOf(jobs.filter(isMigration)), workloads.flat()),
+    shippedRelease: namespace?.metadata.annotations?.[shippedReleaseAnnotation],
     daemonSets: daemonSets.filter(({ metadata }) => metadata.namespace === "openstack"),
     workloads: workloads.flat(),
     servers,

@@ -10,6 +10,7 @@ import { type Finding, textOf } from "./finding";
 import { imageFindings } from "./images";
 import { lockForUpdate } from "./lock";
 import { lostNodeWarnings } from "./lost-nodes";
+import { checkNewCloud } from "./new-cloud";
 import { unwatchedWarnings } from "./operators";
 import { releaseWarnings } from "./releases";
 import { findingsOn } from "./requirements";
@@ -49,9 +50,12 @@ export async function preflight(
     for (const warning of [...unwatched, ...lostNodeWarnings(cluster.nodes)]) void pulumi.log.warn(warning);
   }
   const findings = await (cluster
-    ? findingsOn(cluster, chosen, await rendered)
+    ? findingsOn(cluster, chosen, await rendered, pulumi.getStack())
     : imageFindings(chosen.settings));
   if (cluster) findings.push(...checkClaims(recorded, cluster.claims, await rendered));
+  // Without a cluster, an empty state does not prove that the cloud is new: `genestack plan` renders from one.
+  else if (recorded.length === 0)
+    findings.push(...checkNewCloud(chosen.settings).map((one): Finding => ({ ...one, blocks: "nothing" })));
   const blocks = ({ blocks }: Finding) =>
     blocks === "every update" || (isPrepared && blocks === (isFirst ? "a first update" : "a later update"));
   const blocking = findings.filter(blocks);

@@ -13,9 +13,11 @@ import { checkIssuers } from "./issuers";
 import { checkKeys } from "./keys";
 import { checkMonitoring } from "./monitoring";
 import { checkNetworkPlugin } from "./network-plugin";
+import { checkNewCloud } from "./new-cloud";
 import { checkNodes } from "./nodes";
 import { checkOvnScaleDown, checkOvnSpread } from "./ovn";
 import { checkPlatform } from "./platform";
+import { checkPulledRelease } from "./pulled-release";
 import { checkSecrets } from "./secrets";
 import { checkSiteGateway } from "./site-gateway";
 import { checkStorage } from "./storage";
@@ -27,14 +29,18 @@ import { checkTables, checkUpgradePaths } from "./tables";
  * All that the cluster lacks for a cloud with these settings.
  *
  * @param rendered the services' objects, if the caller has them
+ * @param stack its name, for commands in the remedies
  */
 export async function findingsOn(
   cluster: Cluster,
   chosen: Spec,
   rendered?: KubeObject[],
+  stack?: string,
 ): Promise<Finding[]> {
   const { settings } = chosen;
+  const pulled = checkPulledRelease(cluster, settings, stack);
   return [
+    ...(cluster.claims.length === 0 ? checkNewCloud(settings) : []),
     ...checkVersion(cluster.version),
     ...(cluster.mayManage ? [] : [unprivileged]),
     ...checkStorage(cluster, chosen),
@@ -44,7 +50,7 @@ export async function findingsOn(
     ...checkFilledSecrets(cluster, chosen),
     ...(cluster.ceph ?? []),
     ...checkTables(cluster.migrations, settings),
-    ...checkUpgradePaths(cluster.migrations, settings),
+    ...(pulled.length > 0 ? pulled : checkUpgradePaths(cluster.migrations, settings)),
     ...checkOvnScaleDown(cluster.ovnReplicas ?? [], chosen),
     ...checkOvnSpread(cluster.ovnReplicas ?? [], cluster.nodes.length),
     ...checkNodes(cluster, chosen),

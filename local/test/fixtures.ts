@@ -1,3 +1,7 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { withSetting } from "../../cli/update/stack-file";
+import { project, state } from "../../lib/paths";
 import { serviceNames } from "../../settings/schema";
 import { withEmptyCluster } from "../empty-cluster";
 import { leastNodes, nodeCount } from "../node/node";
@@ -16,6 +20,16 @@ async function withCloud(stack: string, work: Work): Promise<void> {
   await work(await up({ stack, cluster: "local" }));
 }
 
+/** test/support/stack-copy.ts gives the tests this stack file in place of the shipped one. */
+async function withDefaultReleases(work: Work): Promise<void> {
+  // It writes the salt into the shipped file.
+  await prepareTools();
+  const shipped = readFileSync(join(project, "Pulumi.aio.yaml"), "utf8");
+  const file = join(state, "Pulumi.aio.yaml");
+  writeFileSync(file, withSetting(shipped, "genestack:release", undefined));
+  await work({ ...(await up({ stack: "aio", cluster: "local", file })), GENESTACK_TEST_STACK_FILE: file });
+}
+
 export const fixtures: Record<Need, (work: Work) => Promise<void>> = {
   nothing: (work) => work({}),
   tools: withTools,
@@ -28,6 +42,8 @@ export const fixtures: Record<Need, (work: Work) => Promise<void>> = {
       const overlay = servicesOverlay(serviceNames);
       await work(await up({ stack: "aio", cluster: "local", overlay }));
     }),
+  // For upgrades, which need an older release than the shipped one.
+  "default-releases": (work) => withEmptyCluster(() => withDefaultReleases(work)),
   // The test starts the cluster itself.
   "empty-cluster": (work) => withTools((env) => withEmptyCluster(() => work(env))),
   "three-nodes": (work) =>

@@ -5,6 +5,7 @@ export const needs = [
   "cloud",
   "aio",
   "all-services",
+  "default-releases",
   "empty-cluster",
   "three-nodes",
 ] as const;
@@ -53,6 +54,7 @@ export const standardSet = [
   "test/e2e/1-instance.test.ts",
   "test/e2e/1-least-privilege.test.ts",
   "test/e2e/1-open-files.test.ts",
+  "test/e2e/1-scale-down-guard.test.ts",
   "test/e2e/1-uplinks.test.ts",
   "test/e2e/1-verify.test.ts",
   "test/e2e/5-restore-service.test.ts",

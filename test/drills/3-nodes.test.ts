@@ -32,7 +32,7 @@ async function fetchOn(node: string, urls: string[]): Promise<number[]> {
 print(json.dumps([urllib.request.urlopen(url, timeout=20).status for url in sys.argv[1:]]))`;
   const container = {
     name,
-    image: "genestack.local/openstack:2024.1",
+    image: "genestack.local/openstack:2026.1",
     command: ["/var/lib/openstack/bin/python", "-c", code, ...urls],
   };
   const spec = { nodeName: node, restartPolicy: "Never", containers: [container] };

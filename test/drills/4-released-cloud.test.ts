@@ -23,7 +23,7 @@ import {
   type Instance,
   ssh,
 } from "../support/instances";
-import { genestack, skipCheckpoints, stackFile, storeSecret } from "../support/operator";
+import { configure, genestack, skipCheckpoints, stackFile, storeSecret } from "../support/operator";
 import { exportCommit, withOpenNetwork } from "../support/released";
 import { copyStackFiles } from "../support/stack-copy";
 
@@ -48,11 +48,12 @@ const update = (cwd: string) =>
 
 async function deployOldCloud(): Promise<void> {
   const stack = { name: "aio", env: await prepareTools() };
-  const settings = await stackSettings(stack);
+  const settings = { ...(await stackSettings(stack)), release: "" };
   Object.assign(process.env, stack.env);
   await startEmptyCluster(settings, 1);
   // The stack file has its salt now.
   copyStackFiles();
+  configure({ release: undefined });
   await withOpenNetwork(async () => {
     await update(old);
     await trustCloud(stack.env);

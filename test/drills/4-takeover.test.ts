@@ -62,6 +62,7 @@ test("A cloud of the last release is taken over whole, and its tokens go on", as
   const heldBy = await holders();
 
   await checkOut((await run("git", ["rev-parse", "HEAD"], { cwd: project })).trim());
+  await shell("pulumi config rm genestack:release --stack aio");
   const said = await up();
 
   assert.deepEqual(await belongings(), before);

@@ -1,3 +1,4 @@
+// @needs default-releases
 // @spoils
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";

@@ -1,3 +1,4 @@
+// @needs default-releases
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test, type TestContext } from "node:test";

@@ -29,7 +29,7 @@ let oldBackup: string;
 before(async () => {
   store = await startOwnStore();
   await useStore(store.objects);
-  configure({ backup: { target: { type: "s3", ...objectStore } }, barbican: { release: "2025.1" } });
+  configure({ backup: { target: { type: "s3", ...objectStore } } });
   await addServices([]);
   oldBackup = await takeBackup();
 });

@@ -1,3 +1,4 @@
+// @needs default-releases
 // @spoils
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -13,6 +14,7 @@ import { authorized, call, startApiClients } from "../support/ha/api-clients";
 import { allPodsAreReady } from "../support/ha/cluster";
 import { failures, longestGap, loop } from "../support/ha/loop";
 import type { Overlay } from "../support/preview";
+import { stackFolder } from "../support/stack-copy";
 
 /* What `genestack plan` says of a change, against what pods do and clients see when it is applied. */
 
@@ -25,6 +27,7 @@ after(() => rmSync(folder, { recursive: true }));
 async function forecast(): Promise<Consequences["restarts"]> {
   writeFileSync(join(folder, "Pulumi.aio.yaml"), JSON.stringify({ config: settings }));
   const plan = await run("genestack", ["plan", "--stack", "aio", "--json"], {
+    cwd: stackFolder,
     env: { GENESTACK_OVERLAY: folder },
   });
   return JSON.parse(plan).restarts;

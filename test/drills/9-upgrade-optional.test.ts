@@ -23,6 +23,7 @@ let node: string;
 
 async function deploy(settings: object = {}): Promise<void> {
   const overlay = servicesOverlay(serviceNames, {
+    "genestack:release": "",
     "genestack:skyline": { release: versions.skyline },
     ...settings,
   });

@@ -1,3 +1,4 @@
+// @needs default-releases
 // @spoils
 // @timeout 10800
 import assert from "node:assert/strict";

@@ -14,6 +14,6 @@ test("images push --json copies nothing to the registry that make up has filled"
   const registry = `${network.machine}:5000`;
   const pushed = await json("images", "push", registry, "--insecure");
   const { images, missing } = pushed as { images: Copy[]; missing: string[] };
-  assert.ok(images.some(({ image }) => image === `${registry}/openstack:2024.1`));
+  assert.ok(images.some(({ image }) => image === `${registry}/openstack:2026.1`));
   assert.deepEqual([images.filter(({ copied }) => copied), missing], [[], []]);
 });

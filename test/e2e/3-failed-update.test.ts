@@ -1,3 +1,4 @@
+// @needs default-releases
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { findCronJob, runJob } from "../../cli/jobs";

@@ -1,3 +1,4 @@
+// @needs default-releases
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { buildImages } from "../../images";

@@ -79,7 +79,7 @@ test("`pulumi up` changes an option of each service and takes it back, and nobod
 });
 
 test("`pulumi up` gives each service another image, and back, and nobody notices", async () => {
-  const image = await otherName("openstack:2024.1");
+  const image = await otherName("openstack:2026.1");
   const settings = {
     "genestack:keystone": { image },
     "genestack:glance": { image },

@@ -30,8 +30,6 @@ export type Overlay = Record<string, unknown>;
 export const everything: Overlay = {
   "genestack:services": serviceNames,
   "genestack:monitoring": { enabled: true },
-  // The published image of 2024.1 lacks libvirt-python.
-  "genestack:ceilometer": { release: "2025.1" },
 };
 
 /** Runs `pulumi preview` of a stack from nothing; the stack file is a copy, for a new stack writes into it. */

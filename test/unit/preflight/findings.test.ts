@@ -45,6 +45,13 @@ const good: Cluster = {
   },
 };
 
+const newCloudSettings = {
+  release: "2026.1",
+  backup: { target: { type: "volume" } },
+  internalTls: false,
+  monitoring: { enabled: false },
+} as const;
+
 /** What a cluster lacks for `base`, whose images no test asks a registry for. */
 async function findings(
   cluster: Partial<Cluster>,
@@ -52,10 +59,15 @@ async function findings(
 ): Promise<Finding[]> {
   const chosen = cloudSettings({
     ...{ footprint: "base", domain: "cloud.example.org", imageRegistry: "genestack.local" },
+    ...newCloudSettings,
     ...settings,
   });
   return findingsOn({ ...good, ...cluster }, { settings: chosen, footprint: footprints.base });
 }
+
+/** The same for a cloud that runs, and whose stack file names no release. */
+const findingsOfRunning = (migrations: Cluster["migrations"], settings: object) =>
+  findings({ migrations, claims: [claim("storage-database-0", "shared")] }, { release: "", ...settings });
 
 test("A cluster with all that is needed has no findings", async () => {
   assert.deepEqual(await findings({}), []);
@@ -411,7 +423,7 @@ test("A bucket with restore points needs its Secret before any update", async ()
 test("Tables of a newer release are a finding, unless older data takes their place", async () => {
   const migration = (service: string, release: string) => ({ service, release, ended: "20261222T093000Z" });
   const found = (settings: object, ...migrations: Cluster["migrations"]) =>
-    findings({ migrations }, settings as Record<string, unknown>);
+    findingsOfRunning(migrations, settings);
   const neutron = migration("neutron", "2025.1");
   const [only, ...others] = await found({}, neutron);
   assert.deepEqual(others, []);
@@ -491,9 +503,7 @@ test("Without its Jobs, a service is still neither downgraded nor upgraded by to
   });
   const workloads = [workload("nova", "api", "2025.1"), workload("horizon", "dashboard", "2026.1")];
   const found = async (settings: Record<string, unknown>, ...known: Cluster["migrations"]) =>
-    (await findings({ migrations: withDeletedMigrations(known, workloads) }, settings)).map(
-      ({ what }) => what,
-    );
+    (await findingsOfRunning(withDeletedMigrations(known, workloads), settings)).map(({ what }) => what);
   const downgrade = ["nova 2024.1 cannot read its database schema, which was migrated to 2025.1"];
   const skip = ["nova cannot be upgraded from 2025.1 to 2026.2 in one step"];
 
