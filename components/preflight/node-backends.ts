@@ -17,7 +17,11 @@ interface Backend {
   read: (pod: KubeObject["spec"], objects: KubeObject[]) => string | undefined;
   /** SQL with a row for each node: its name, and the number of instances that depend on the backend. */
   usage: string;
+  /** How to stay on the running backend. Default: revert the change. */
+  keep?: (running: string) => string;
 }
+
+type Options = Record<string, string | undefined>;
 
 interface Container {
   name: string;
@@ -35,17 +39,24 @@ const datapath: Backend = {
   usage: countInstances,
 };
 
+/** The options of a group in the files that a pod's commands read; undefined if it has no nova.conf. */
+function novaOptions(pod: KubeObject["spec"], objects: KubeObject[], group: string): Options | undefined {
+  const files = mountedFiles(objects, pod);
+  if (!files["nova.conf"]) return undefined;
+  const containers: Container[] = pod.containers;
+  const words = containers.flatMap(({ command = [] }) => command);
+  const names = words.filter((word) => word.startsWith("--config-file=")).map((word) => basename(word));
+  return Object.assign({}, ...names.map((name) => groupsIn(files[name])(group))) as Options;
+}
+
 /** Unlike instance-disks.ts, this sees options, compute groups, patches and unfinished rollouts. */
 const disks: Backend = {
   noun: "instance disk backend",
   isAgent: ({ metadata }) => /^nova-compute(-|$)/.test(metadata.name),
   read: (pod, objects) => {
-    const files = mountedFiles(objects, pod);
-    if (!files["nova.conf"]) return undefined;
+    const options = novaOptions(pod, objects, "libvirt");
+    if (!options) return undefined;
     const containers: Container[] = pod.containers;
-    const words = containers.flatMap(({ command = [] }) => command);
-    const names = words.filter((word) => word.startsWith("--config-file=")).map((word) => basename(word));
-    const options = Object.assign({}, ...names.map((name) => groupsIn(files[name])("libvirt")));
     const variable = containers.flatMap(({ env = [] }) => env).find(({ name }) => name === poolVariable);
     const pool = variable?.value ?? options.images_rbd_pool ?? "rbd";
     if (options.images_type === "rbd") return `the Ceph pool ${pool}`;
@@ -54,6 +65,21 @@ const disks: Backend = {
     return "files";
   },
   usage: `SELECT host, COUNT(DISTINCT i.uuid) FROM ${localDisks} GROUP BY 1`,
+};
+
+/**
+ * An ephemeral disk is an overlay of an empty file system in the image cache. After a change of the format, Nova deletes that
+ * file as unused (nova/virt/imagecache.py), and recreates it in the new format at the next hard reboot or live migration.
+ */
+const ephemeralFormat: Backend = {
+  noun: "format of ephemeral disks",
+  isAgent: disks.isAgent,
+  read: (pod, objects) =>
+    disks.read(pod, objects) === "files"
+      ? JSON.stringify(novaOptions(pod, objects, "DEFAULT")!.default_ephemeral_format ?? "")
+      : undefined,
+  usage: "SELECT host, COUNT(*) FROM instances WHERE deleted = 0 AND ephemeral_gb > 0 GROUP BY 1",
+  keep: (format) => `set [DEFAULT] default_ephemeral_format to ${format} in genestack:nova.config`,
 };
 
 /** Nodes with instances on which an update would switch such a backend. */
@@ -66,7 +92,8 @@ export async function changedBackends(update: Update): Promise<Finding[]> {
     ...update.running,
     ...(await items(update.kubectl, kinds, "--namespace=openstack", selector)),
   ];
-  return (await Promise.all([datapath, disks].map((backend) => changed(backend, update, running)))).flat();
+  const backends = [datapath, disks, ephemeralFormat];
+  return (await Promise.all(backends.map((backend) => changed(backend, update, running)))).flat();
 }
 
 async function changed(backend: Backend, update: Update, running: KubeObject[]): Promise<Finding[]> {
@@ -84,8 +111,8 @@ async function changed(backend: Backend, update: Update, running: KubeObject[]):
     refusal(
       `the update changes the ${backend.noun} from ${before(first)} to ${after(first)} on nodes with instances (${count})`,
       occupied,
-      "revert the change, or first shelve and offload the instances of `openstack server list --all-projects --host NODE`, " +
-        "which discards their ephemeral disks",
+      `${backend.keep?.(before(first)!) ?? "revert the change"}, or first shelve and offload the instances of ` +
+        "`openstack server list --all-projects --host NODE`, which discards their ephemeral disks",
     ),
   ];
 }

@@ -90,6 +90,16 @@ test("Other nodes, another file format and the same pool pass", async () => {
   assert.deepEqual(await refusals(byVariable, withGroup("a", inPool("vms"))), []);
 });
 
+test("The format of ephemeral disks does not change on a node that has them as files", async () => {
+  const inFormat = (format, backend = "") =>
+    withGroup("a", `${backend}\n[DEFAULT]\ndefault_ephemeral_format = ${format}`);
+  assert.deepEqual(
+    await refusals(inFormat(""), inFormat("ext4")),
+    refused('format of ephemeral disks from "" to "ext4"'),
+  );
+  assert.deepEqual(await refusals(inFormat("", inPool("vms")), inFormat("ext4", inPool("vms"))), []);
+});
+
 test("During a stalled rollout, a node has the backend of its pod", async () => {
   const next = withGroup("a", inPool("vms"));
   const stalled = structuredClone(next);
