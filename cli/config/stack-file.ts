@@ -33,7 +33,8 @@ export async function checkStackFile(path: string, { config }: Tree): Promise<Ch
     const settings = isTree(input[key]) ? input[key] : {};
     const named = {
       release: textOrNothing(input.release),
-      [key]: { release: textOrNothing(settings.release) },
+      imageRegistry: textOrNothing(input.imageRegistry),
+      [key]: { release: textOrNothing(settings.release), image: textOrNothing(settings.image) },
     };
     const release = releaseOf(named, key as Component);
     return {
