@@ -17,7 +17,7 @@ import { checkNewCloud } from "./new-cloud";
 import { checkNodes } from "./nodes";
 import { checkOvnScaleDown, checkOvnSpread } from "./ovn";
 import { checkPlatform } from "./platform";
-import { checkPulledRelease } from "./pulled-release";
+import { checkPulledSettings } from "./pulled-settings";
 import { checkSecrets } from "./secrets";
 import { checkSiteGateway } from "./site-gateway";
 import { checkStorage } from "./storage";
@@ -38,7 +38,7 @@ export async function findingsOn(
   stack?: string,
 ): Promise<Finding[]> {
   const { settings } = chosen;
-  const pulled = checkPulledRelease(cluster, settings, stack);
+  const pulled = checkPulledSettings(cluster, settings, stack);
   return [
     ...(cluster.claims.length === 0 ? checkNewCloud(settings) : []),
     ...checkVersion(cluster.version),

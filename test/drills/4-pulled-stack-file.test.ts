@@ -41,7 +41,7 @@ test("The pulled stack file is refused with the command that continues, and noth
   const refusal = await checkout.shell(`if ${update} --skip-preview 2>&1; then exit 1; fi`);
   assert.match(refusal, /would upgrade this cloud from 2024\.1/);
   assert.equal(await generations(), before);
-  const [, command] = /continue on the running releases with `(.*?)`/.exec(refusal)!;
+  const [, command] = /keep the cloud as it is with `(.*?)`/.exec(refusal)!;
   await checkout.shell(command!);
 });
 
