@@ -3,6 +3,7 @@ import { HelmChart, type Patch, type Values } from "../chart";
 import { vendoredChart } from "./charts";
 import { createDefinitions } from "./definitions";
 import { leaveLostNodes, overNodes } from "./placement";
+import { imageValues } from "./resources";
 import { reachable } from "./webhook";
 
 /** Release of cert-manager and of its chart. */
@@ -71,10 +72,4 @@ function valuesOf({ namespace, images, replicas, gatewayApi, ...args }: CertMana
     // It would be one pod more, to wait for what is waited for above.
     startupapicheck: { enabled: false },
   };
-}
-
-/** The chart puts repository and tag together, with a colon between them. */
-function imageValues(reference: string): Values {
-  const [, repository = reference, tag = ""] = /^(.+?):([^:/]+(?:@.*)?)$/.exec(reference) ?? [];
-  return { repository, tag };
 }

@@ -4,7 +4,7 @@ import { vendoredChart } from "./charts";
 import { createDefinitions } from "./definitions";
 import { agentBindingRights, bindInNamespaces } from "./operator-scope";
 import { leaveLostNodes, overNodes } from "./placement";
-import { splitImage } from "./resources";
+import { imageValues } from "./resources";
 import { reachable } from "./webhook";
 
 /** Release of the operator and of its charts. */
@@ -75,7 +75,7 @@ export function operatorValues(
 ): Values {
   const several = args.replicas > 1;
   const workload = (name: string, memoryLimit: string): Values => ({
-    image: { ...splitImage(args.image), pullPolicy: "IfNotPresent" },
+    image: { ...imageValues(args.image), pullPolicy: "IfNotPresent" },
     ha: { enabled: several, replicas: args.replicas },
     pdb: { enabled: several, maxUnavailable: 1 },
     // A leader that is starved of CPU loses its lease, and failovers happen when nodes are busiest.

@@ -13,6 +13,8 @@ export interface DatabaseArgs {
   operatorNamespace?: string;
   /** Image of MariaDB. The operator reads the server's version from the tag. */
   image: string;
+  /** Image of mariadb-operator, which also runs beside each Galera node. Default: the operator sets it, without a digest. */
+  operatorImage?: string;
   /** The proxies of several servers; a single one has none. */
   proxy?: Pick<DatabaseProxyArgs, "image" | "checkSeconds" | "patches">;
   /** Servers: 1, or 3 and more of a Galera cluster. One is written to, the others take over when it fails. */
@@ -112,7 +114,7 @@ function server(name: string, args: DatabaseArgs): KubeObject {
       tls: { enabled: true },
       ...(args.priorityClassName ? { priorityClassName: args.priorityClassName } : {}),
       ...(args.replicas > 1
-        ? { ...galera, topologySpreadConstraints: [overZones(podLabels(name))] }
+        ? { ...galera(args), topologySpreadConstraints: [overZones(podLabels(name))] }
         : standalone),
     },
   };
@@ -135,13 +137,14 @@ export const databasePatches = ({ patches = [], replicas }: DatabaseArgs): Patch
  * of a minority, cut off or not, acknowledge none; one that comes back fetches what it lacks by itself. The operator
  * points the `-primary` Service to one of them, and itself writes `primary.podIndex`: never set it.
  */
-const galera = {
+const galera = ({ operatorImage: image }: DatabaseArgs): object => ({
   command: ["bash", "-c", readFileSync(join(__dirname, "scripts", "mariadb.sh"), "utf8"), "mariadb"],
   galera: {
     enabled: true,
     primary: { autoFailover: true },
     // It answers MariaDB's probes and the proxies' checks. Without a request, a busy MariaDB starves it and looks dead.
-    agent: { resources: { requests: { cpu: "100m" } } },
+    agent: { ...(image && { image }), resources: { requests: { cpu: "100m" } } },
+    ...(image && { initContainer: { image } }),
     // A copy for a server that has lost its data blocks nothing, so the one that gives it stays in service.
     sst: "mariabackup",
     availableWhenDonor: true,
@@ -163,11 +166,11 @@ const galera = {
   livenessProbe: { periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
   affinity: { antiAffinityEnabled: true },
   podDisruptionBudget: { maxUnavailable: 1 },
-  // The agents beside the servers follow the operator, which speaks to them.
-  updateStrategy: { type: "ReplicasFirstPrimaryLast", autoUpdateDataPlane: true },
+  // The agents must have the operator's version. Its own update changes only their tag, and would keep a previous registry.
+  updateStrategy: { type: "ReplicasFirstPrimaryLast", autoUpdateDataPlane: !image },
   primaryService: { type: "ClusterIP" },
   secondaryService: { type: "ClusterIP" },
-};
+});
 
 /**
  * Server settings for OpenStack. `loose_` lets a release of MariaDB that does not know an option start all the same.

@@ -88,3 +88,10 @@ export function splitImage(reference: string): { repository: string; tag: string
     ...(digest ? { digest } : {}),
   };
 }
+
+/** For a chart that joins repository and tag with a colon. The digest is part of the tag, so that pods get both. */
+export function imageValues(reference: string): { repository: string; tag: string; digest?: string } {
+  const parts = splitImage(reference);
+  const { repository, tag, digest } = parts;
+  return tag && digest ? { repository, tag: `${tag}@${digest}` } : parts;
+}

@@ -11,6 +11,7 @@ export function installDatabase(spec: Spec, { mariadb }: Operators, foundation: 
   const args = {
     ...serverArgs(spec, "database"),
     image: image.mariadb,
+    operatorImage: image.mariadbOperator,
     maxConnections: database.maxConnections ?? spec.footprint.database.maxConnections,
     log: backup.target && hasLog(backup.target),
     proxy: { image: image.haproxy, ...database.proxy },
