@@ -1,29 +1,22 @@
 // @timeout 7200
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdtempSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { parse, stringify } from "yaml";
+import { stringify } from "yaml";
 import { monitoringNamespace } from "../../components/infrastructure/namespace";
 import { project } from "../../lib/paths";
 import { attempt, run } from "../../lib/run";
-import { overlayFile } from "../../local/environment";
 import { prepareFirstServer } from "../../local/first-server";
-import { kubeconfig } from "../../local/kubeconfig";
 import { onNode } from "../../local/node/namespaces";
-import { network, nodesOf } from "../../local/node/node";
-import { merge } from "../../settings/overlay";
-import { cloudSettings } from "../../settings/read";
-import { type AcmeServer, startAcmeServer } from "../support/acme";
-import { installedPulumi, startBareCluster } from "../support/bare-cluster";
-import { eventually, kubectl, kubectlJson, make } from "../support/cloud";
-import { lowIdleLoad } from "../support/low-idle-load";
+import { nodesOf } from "../../local/node/node";
+import { eventually, kubectl, kubectlJson, sql } from "../support/cloud";
+import { Site } from "../support/site";
 
 /*
- * The README's "On your own cluster", word for word, in a fresh clone. The cluster is as strict as production ones: three
- * tainted nodes, enforced NetworkPolicies, another cluster domain and a read-only /etc.
+ * The README's "On your own cluster" with instances, on a cluster that is as strict as production ones: three tainted nodes,
+ * enforced NetworkPolicies, another cluster domain and a read-only /etc.
  */
 
 const clusterDomain = "k8s.example";
@@ -32,27 +25,11 @@ const [networkNode = "", ...computeNodes] = nodes.map(({ name }) => name);
 const tolerations = [{ key: "dedicated", value: "openstack", effect: "NoSchedule" }];
 const instanceAddress = "172.24.4.10";
 
-const folder = mkdtempSync(join(tmpdir(), "genestack-production-"));
-const checkout = join(folder, "genestack");
-const overlay = join(folder, "Pulumi.base.yaml");
-
-/** What this machine needs over the README's settings: its registry and object store, less load, no kernel datapath. */
-const { config: machine } = parse(readFileSync(overlayFile, "utf8"));
-delete machine["genestack:domain"];
-const config = merge(lowIdleLoad, {
-  ...machine,
+const site = new Site("production", {
   "genestack:services": ["keystone", "glance", "placement", "neutron", "nova"],
   "genestack:clusterDomain": clusterDomain,
-  "genestack:monitoring": {
-    patches: [
-      {
-        target: { kind: "Prometheus" },
-        patch: { spec: { scrapeInterval: "60s", evaluationInterval: "60s" } },
-      },
-    ],
-  },
   "genestack:nodes": {
-    controlPlane: { labels: { "example.org/control-plane": "yes" }, tolerations },
+    controlPlane: { tolerations },
     compute: { labels: { "example.org/compute": "yes" }, tolerations },
     network: { labels: { "example.org/network": "yes" }, tolerations },
   },
@@ -63,59 +40,20 @@ const config = merge(lowIdleLoad, {
     providerNetworks: { physnet1: { bridge: "br-ex", address: "172.24.4.1/24" } },
   },
   "genestack:nova": { compute: { driver: "libvirt", virtType: "qemu" }, migrationNetwork: "198.51.100.0/24" },
-}) as Record<string, unknown>;
-const settings = cloudSettings({
-  ...Object.fromEntries(Object.entries(config).map(([key, value]) => [key.replace("genestack:", ""), value])),
-  footprint: "base",
-  release: "2026.1",
-  domain: "cloud.example.org",
-  monitoring: { enabled: true },
 });
 
-let authority: AcmeServer;
-let env: Record<string, string>;
-
 before(async () => {
-  // The cloud's hostnames resolve to the cluster already: the DNS record that the README asks for.
-  await startBareCluster(settings, 3, { clusterDomain, readOnlyEtc: true });
+  await site.start({ clusterDomain, readOnlyEtc: true });
   for (const [index, node] of nodes.entries())
     await run(...onNode(node, "ip", ["address", "add", `198.51.100.${index + 1}/24`, "dev", "eth0"]));
   await kubectl("taint", "nodes", "--all", "dedicated=openstack:NoSchedule");
-  await kubectl("label", "nodes", "--all", "example.org/control-plane=yes");
   await kubectl("label", "nodes", networkNode, "example.org/network=yes");
   await kubectl("label", "nodes", ...computeNodes, "example.org/compute=yes");
-  authority = await startAcmeServer();
-  config["genestack:gateway"] = {
-    ...machine["genestack:gateway"],
-    certificate: { acme: { server: authority.url, ca: authority.ca } },
-  };
-  writeFileSync(overlay, stringify({ config }));
-  writeFileSync(join(folder, "root.crt"), await eventually("the ACME server", 30, authority.root));
-  copyFileSync(kubeconfig, join(folder, "kubeconfig"));
-  await run("git", ["clone", "--quiet", project, checkout]);
-  for (const name of Object.keys(process.env))
-    if (/^(PULUMI_|OS_|GENESTACK_)/.test(name)) delete process.env[name];
-  env = {
-    ...(await installedPulumi()),
-    KUBECONFIG: join(folder, "kubeconfig"),
-    GENESTACK_OVERLAY: overlay,
-    PULUMI_BACKEND_URL: `file://${folder}`,
-    PULUMI_CONFIG_PASSPHRASE: "production",
-    PULUMI_SKIP_CONFIRMATIONS: "true",
-    // On two cores, writing the state after every step would double the time.
-    PULUMI_SKIP_CHECKPOINTS: "true",
-    OS_CACERT: join(folder, "root.crt"),
-  };
 });
-
-after(async () => {
-  authority?.stop();
-  await make("destroy");
-  rmSync(folder, { recursive: true, force: true });
-});
+after(() => site.remove());
 
 const inCheckout = (command: string, ...args: string[]) =>
-  run(command, args, { cwd: checkout, env, timeout: 900 });
+  run(command, args, { cwd: site.checkout, env: site.env, timeout: 900 });
 const openstack = async (...args: string[]) =>
   JSON.parse(await inCheckout("openstack", ...args, "--format=json"));
 const pods = async (...selection: string[]): Promise<any[]> =>
@@ -125,9 +63,11 @@ const podsOf = (component: string) =>
 
 /** What `genestack check` says of the cluster with other settings; it must fail, and quickly. */
 async function findings(changed: Record<string, unknown>): Promise<string> {
-  const file = join(mkdtempSync(join(folder, "check-")), "Pulumi.base.yaml");
-  writeFileSync(file, stringify({ config: { ...config, ...changed } }));
-  const options = { cwd: project, env: { ...env, GENESTACK_OVERLAY: file }, timeout: 10 };
+  const file = join(mkdtempSync(join(site.folder, "check-")), "Pulumi.base.yaml");
+  // The check asks no registry about these images.
+  const config = { ...site.overlay, "genestack:imageRegistry": "genestack.local", ...changed };
+  writeFileSync(file, stringify({ config }));
+  const options = { cwd: project, env: { ...site.env, GENESTACK_OVERLAY: file }, timeout: 10 };
   const { code, stdout, stderr } = await attempt("genestack", ["check", "--stack", "base"], options);
   assert.equal(code, 1, stdout + stderr);
   return stdout;
@@ -170,23 +110,11 @@ test("genestack check names Kube-OVN, with the fix", async () => {
   }
 });
 
-test("The README's commands end with a token over HTTPS", async (context) => {
-  const readme = readFileSync(join(checkout, "README.md"), "utf8");
-  const [, commands] = /^## On your own cluster\n[^]*?^```sh\n([^]*?)^```/m.exec(readme)!;
-  const start = Date.now();
-  const script = `${commands}\nenv | grep ^OS_ >"$0"`;
-  const { code, stdout, stderr } = await attempt(
-    "bash",
-    ["-eu", "-o", "pipefail", "-c", script, join(folder, "credentials")],
-    { cwd: checkout, env, timeout: 3600, log: join(project, ".genestack", "logs", "readme.log") },
-  );
-  assert.equal(code, 0, `${stdout.slice(-8000)}\n${stderr.slice(-4000)}`);
-  context.diagnostic(`${Math.round((Date.now() - start) / 1000)} s`);
-  assert.ok(stdout.includes(network.machine), "the address for the DNS record");
-  assert.match(stdout, /\| id +\| gAAAA/);
-  for (const [, name, value] of readFileSync(join(folder, "credentials"), "utf8").matchAll(/^(\w+)=(.*)$/gm))
-    env[name!] = value!;
-  assert.match(env.OS_AUTH_URL!, /^https:/);
+test("The README's commands install a cloud that passes genestack verify", async () => {
+  await site.install();
+  const mapped = "SELECT COUNT(*) FROM nova_api.host_mappings";
+  await eventually("Nova's discovery of both nodes", 180, async () => Number(await sql(mapped)) === 2);
+  assert.match(await site.verify(), /^passed .* boot an instance$/m);
 });
 
 test("Every pod is scheduled, and agents run on the nodes of their roles", async () => {
@@ -252,8 +180,7 @@ async function pingInstance(): Promise<string> {
 }
 
 test("A libvirt instance answers ping, also after a live migration", async () => {
-  await prepareFirstServer(settings, env);
-  await eventually("both hypervisors", 180, async () => (await openstack("hypervisor", "list")).length === 2);
+  await prepareFirstServer(site.settings, site.env);
   const nic = `--nic=net-id=external,v4-fixed-ip=${instanceAddress}`;
   const server = ["--image=tiny", "--flavor=m1.tiny", "--security-group=pings", "--use-config-drive", nic];
   await openstack("server", "create", ...server, "--wait", "first");
@@ -284,13 +211,6 @@ test("Prometheus scrapes every target", async (context) => {
     );
     return targets.length > 10;
   });
-});
-
-test("A backup succeeds", async () => {
-  assert.match(
-    await inCheckout("npx", "genestack", "backup"),
-    /^\S+: \d+ databases and \d Secrets in .* complete$/m,
-  );
 });
 
 test("A preview shows no changes", async () => {

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { project } from "../../lib/paths";
 import { run } from "../../lib/run";
 import { registryConfig } from "../../local/node/registry";
+import { selfSigned } from "./certificate";
 
 /** A container registry on the loopback, empty at first. */
 export interface Registry {
@@ -21,23 +22,53 @@ export const password = "correct";
 
 /** Starts Debian's docker-registry, for which one has to log in. It keeps its images in a folder of its own. */
 export async function startRegistry(): Promise<Registry> {
-  await run("sh", [join(project, "lib/prerequisites.sh"), "registry-server"], { timeout: 600 });
-  const folder = mkdtempSync(join(tmpdir(), "genestack-registry-"));
+  const folder = await prepareFolder();
   const host = `127.0.0.1:${await freePort()}`;
   const users = join(folder, "htpasswd");
   writeFileSync(users, await run("htpasswd", ["-Bbn", username, password]));
   const config = { ...registryConfig(folder, host), auth: { htpasswd: { realm: "test", path: users } } };
+  const stop = await serve(folder, host, config);
+  return { host, login: (secret) => loginTo(host, secret, folder), stop };
+}
+
+/** A registry with HTTPS and without credentials. */
+export interface TlsRegistry {
+  host: string;
+  /** Its self-signed certificate, as PEM. */
+  certificate: string;
+  stop: () => void;
+}
+
+/** Starts one at an address of this machine. */
+export async function startTlsRegistry(address: string, port: number): Promise<TlsRegistry> {
+  const folder = await prepareFolder();
+  const host = `${address}:${port}`;
+  const tls = { certificate: join(folder, "tls.crt"), key: join(folder, "tls.key") };
+  const certificate = await selfSigned(`IP:${address}`, tls.key);
+  writeFileSync(tls.certificate, certificate);
+  const stop = await serve(folder, host, { ...registryConfig(folder, host), http: { addr: host, tls } });
+  return { host, certificate, stop };
+}
+
+async function prepareFolder(): Promise<string> {
+  await run("sh", [join(project, "lib/prerequisites.sh"), "registry-server"], { timeout: 600 });
+  return mkdtempSync(join(tmpdir(), "genestack-registry-"));
+}
+
+/** Returns the function that stops the registry and deletes its folder. */
+async function serve(folder: string, host: string, config: object): Promise<() => void> {
   writeFileSync(join(folder, "config.yml"), JSON.stringify(config));
   const server = spawn("docker-registry", ["serve", join(folder, "config.yml")], { stdio: "ignore" });
   const stop = () => {
     server.kill("SIGKILL");
     rmSync(folder, { recursive: true, force: true });
   };
+  // With TLS, it answers plain HTTP with an error.
   await answering(`http://${host}/v2/`).catch((error: unknown) => {
     stop();
     throw error;
   });
-  return { host, login: (secret) => loginTo(host, secret, folder), stop };
+  return stop;
 }
 
 /** As `skopeo login` writes it. */
