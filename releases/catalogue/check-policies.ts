@@ -55,7 +55,7 @@ export function checkPolicies(subject: PolicySubject, from: PolicyCatalogue = po
 type Partly = Pick<Finding, "message"> & Partial<Finding>;
 
 /** Whether a service is told to read policies elsewhere. */
-function readsAnother({ service, config = {} }: PolicySubject): boolean {
+export function readsAnother({ service, config = {} }: Pick<PolicySubject, "service" | "config">): boolean {
   const usual: unknown[] = [undefined, policyFile, `/etc/${service}/${policyFile}`];
   return Object.values(config).some(
     ({ oslo_policy, DEFAULT }) => !usual.includes(oslo_policy?.policy_file ?? DEFAULT?.policy_file),

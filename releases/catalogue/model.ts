@@ -99,6 +99,10 @@ export interface Rule {
   deprecated?: string | true;
   /** A deprecated name that still works; other rules may have had the same. */
   formerly?: string;
+  /** The earlier default. It also grants access, unless `[oslo_policy] enforce_new_defaults` is true. */
+  legacy?: string;
+  /** HTTP methods of the operations that the rule documents. */
+  methods?: string[];
 }
 
 /** A rule in some of the releases: `2024.1-2025.1`, or one release. */

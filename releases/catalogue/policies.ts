@@ -29,3 +29,7 @@ export function rulesIn({ rules }: PolicyCatalogue[string], release: string): Ma
   }
   return found;
 }
+
+/** Gives each of the rules the same check. */
+export const withCheck = (check: string, rules: string[]): Policies =>
+  Object.fromEntries(rules.map((rule) => [rule, check]));

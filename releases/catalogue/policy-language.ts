@@ -37,7 +37,7 @@ export function parsePolicy(text: string): ParsedPolicy {
 }
 
 /** Parentheses are words of their own at the ends of others only: `%(project_id)s` has its own. */
-function wordsOf(text: string): string[] {
+export function wordsOf(text: string): string[] {
   return text.split(/\s+/).flatMap((part) => {
     const [, open, word, close] = /^(\(*)(.*?)(\)*)$/.exec(part)!;
     return [...open!, ...(word ? [word] : []), ...close!];

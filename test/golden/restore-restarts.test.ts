@@ -39,7 +39,10 @@ function helmTemplate({ path, release_name, namespace, values }) {
 /** On a mock engine, because a preview does not know the passwords' versions, which include the restore. */
 async function jobsAfter(restore: string) {
   const backups = { ready: [], restoreOf: () => restore, jobsRestoreOf: () => restore };
-  const { recording } = await recordServices(helmTemplate, backups as unknown as Backups);
+  const { recording } = await recordServices({
+    render: helmTemplate,
+    backups: backups as unknown as Backups,
+  });
   return recording.registrations.map(({ inputs }) => inputs).filter(({ kind }) => kind === "Job");
 }
 

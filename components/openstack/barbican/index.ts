@@ -6,6 +6,7 @@ import { keysPod } from "../../service/keys";
 import { environment, pythonCommand } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { endpoints } from "./definition";
+import { policies } from "./policies";
 
 /** `Given` is inferred: the configuration as it is written. */
 export type BarbicanArgs<Given = {}> = OpenStackServiceArgs<Checked<"barbican", Given>>;
@@ -59,6 +60,7 @@ export function barbican({
         command: pythonCommand("barbican_purge.py", `${purgeAfterDays}`),
       },
     },
+    policies,
     config: config("barbican", {
       "barbican.conf": {
         DEFAULT: {

@@ -266,6 +266,8 @@ export function cinder({
         nova: { interface: "internal", region_name: region },
         // Goes with users' tokens, which may expire while a volume is being made.
         service_user: { send_service_user_token: true },
+        // Cinder turns this off by default, and its legacy policies let any role in a project write.
+        oslo_policy: { enforce_new_defaults: true },
         ...keyManager(region, keystone),
       },
     }),

@@ -9,6 +9,7 @@ import { type IdentityService, OpenStackService, type OpenStackServiceArgs } fro
 import { greenPool, locksInDatabase } from "../../service/shared-config";
 import { granularities } from "../ceilometer/definitions";
 import { type CloudkittySpec, endpoints } from "./definition";
+import { policies } from "./policies";
 import { metricsFile, namesVolumeTypeIds, type Prices } from "./prices";
 
 /** `Given` is inferred: the configuration as it is written. */
@@ -32,7 +33,7 @@ export class Cloudkitty<const Given = object> extends OpenStackService {
 /** What the description depends on. */
 export type CloudkittySurroundings = Pick<
   CloudkittyArgs,
-  "region" | "workers" | "prices" | "config" | "purgeAfterDays"
+  "release" | "region" | "workers" | "prices" | "config" | "purgeAfterDays"
 > & {
   database: { host: string; port: number };
   internalTls?: object;
@@ -136,6 +137,7 @@ export function cloudkitty(args: CloudkittySurroundings) {
       ...(prices ? { [pricesFile]: JSON.stringify(prices) } : {}),
     },
     calls: namesVolumeTypeIds(prices) ? ["gnocchi", "cinder"] : ["gnocchi"],
+    policies: policies(args.release),
     config: config("cloudkitty", {
       [file]: {
         // In the service's own database. The other kind of storage wants a database server that is no relational one.

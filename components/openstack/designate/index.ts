@@ -4,7 +4,7 @@ import type { Backups } from "../../backup";
 import { consumer, type Pod, type ServiceDescription, wsgi } from "../../service/description";
 import { authorityFile } from "../../service/internal-tls";
 import { besidePipelines } from "../../service/pipelines";
-import { environment, pythonCommand } from "../../service/program";
+import { environment, programs, pythonCommand } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { greenPool, locksInDatabase } from "../../service/shared-config";
 import { poolFile, poolKey, poolServers } from "./name-servers";
@@ -12,6 +12,7 @@ import { isIPv4 } from "node:net";
 import { images } from "../../../releases/images";
 import type { InstallContext } from "../../service/install-context";
 import { type DesignateSpec, endpoints } from "./definition";
+import { policies } from "./policies";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface DesignateArgs<Given = object> extends OpenStackServiceArgs<Checked<"designate", Given>> {
@@ -86,10 +87,11 @@ export function designate(args: DesignateSurroundings) {
     workloads: {
       api: {
         // designate-central does the work while it waits.
-        ...wsgi("designate.api.wsgi:init_application", {
+        ...wsgi("designate_api:init_application", {
           port: endpoints.api.port,
           threads: 2,
           health: "/healthcheck",
+          volumes: { programs: programs("designate_api.py") },
         }),
         ...besidePipelines("designate"),
         databases: [],
@@ -144,11 +146,14 @@ export function designate(args: DesignateSurroundings) {
     jobOptions: {},
     // Neutron, for the reverse names of floating addresses.
     calls: ["neutron"],
+    policies,
     config: config("designate", {
       [file]: {
         "network_api:neutron": { endpoint_type: "internalURL" },
         // Unless Designate reaches Keystone, it accepts any project ID when a zone is shared.
         ...(args.internalTls && { keystone: { cafile: authorityFile } }),
+        // The legacy policies, which 2024.1 has by default, let any role in a project write.
+        oslo_policy: { enforce_new_defaults: true },
         "service:api": { api_base_uri: args.publicUrl },
         "service:central": {
           workers,

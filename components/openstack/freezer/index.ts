@@ -5,6 +5,7 @@ import type { InstallContext } from "../../service/install-context";
 import { environment, programs, pythonCommand } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { endpoints } from "./definition";
+import { policies } from "./policies";
 
 /** `Given` is inferred: the configuration as it is written. */
 export type FreezerArgs<Given = object> = OpenStackServiceArgs<Checked<"freezer", Given>>;
@@ -24,8 +25,9 @@ export class Freezer<const Given = object> extends OpenStackService {
 const tables = ["jobs", "action_reports", "actions", "backups", "sessions", "clients"];
 
 export const freezer = ({
+  release,
   purgeAfterDays = 30,
-}: Pick<FreezerArgs, "purgeAfterDays">): ServiceDescription => ({
+}: Pick<FreezerArgs, "release" | "purgeAfterDays">): ServiceDescription => ({
   name: "freezer",
   catalog: [{ type: endpoints.api.type, name: "freezer", workload: "api" }],
   needsAdmin: false,
@@ -45,6 +47,7 @@ export const freezer = ({
       command: pythonCommand("purge_rows.py", `${purgeAfterDays}`, "deleted_at", ...tables),
     },
   },
+  policies: policies(release),
   config: config("freezer", {
     "freezer-api.conf": {
       storage: { backend: "sqlalchemy", driver: "sqlalchemy" },

@@ -4,10 +4,11 @@ import { sharedVolume } from "../../service/cloud-spec";
 import { type Claim, type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { connectedTo } from "../../service/pod-values";
-import { environment, pythonCommand } from "../../service/program";
+import { environment, programs, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { locksInDatabase } from "../../service/shared-config";
 import { endpoints, type GnocchiSpec } from "./definition";
+import { policies } from "./policies";
 import { type MeasureStore, storeOf } from "./stores";
 
 /** `Given` is inferred: the configuration as it is written. */
@@ -39,7 +40,10 @@ export class Gnocchi<const Given = object> extends OpenStackService {
 }
 
 /** What the description depends on. */
-export type GnocchiSurroundings = Pick<GnocchiArgs, "storage" | "store" | "workers" | "purgeAfterDays"> & {
+export type GnocchiSurroundings = Pick<
+  GnocchiArgs,
+  "release" | "storage" | "store" | "workers" | "purgeAfterDays"
+> & {
   database: { host: string; port: number };
   internalTls?: object;
 };
@@ -67,8 +71,9 @@ export function gnocchi(args: GnocchiSurroundings) {
     without: ["oslo.log"],
     workloads: {
       api: {
-        ...wsgi("gnocchi.rest.wsgi:application=", { port: endpoints.api.port, health: "/healthcheck" }),
+        ...wsgi("gnocchi_api:application=", { port: endpoints.api.port, health: "/healthcheck" }),
         ...storing,
+        volumes: { ...volumes, programs: programs("gnocchi_api.py") },
       },
       // Works on what has come in.
       metricd: {
@@ -91,6 +96,7 @@ export function gnocchi(args: GnocchiSurroundings) {
     cronJobs: {
       "db-purge": { schedule: "30 2 * * *", command: pythonCommand("gnocchi_purge.py", `${purgeAfterDays}`) },
     },
+    policies: policies(args.release),
     config: config("gnocchi", {
       "gnocchi.conf": {
         DEFAULT: { parallel_operations: 1 },

@@ -9,6 +9,7 @@ import { environment, programs } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { poolTimeout } from "../../service/shared-config";
 import { endpoints, type HeatSpec } from "./definition";
+import { policies } from "./policies";
 
 /** `Given` is inferred: the configuration as it is written. `exposed.cfn` is where instances reach Heat. */
 export interface HeatArgs<Given = {}> extends OpenStackServiceArgs<Checked<"heat", Given>> {
@@ -43,36 +44,13 @@ const domainAdmin = "heat_domain_admin";
 /** The APIs' functions have moved in 2025.1; since then requests signed as for EC2 are checked as a service as well. */
 const before2025 = {
   api: "heat.httpd.heat_api:init_application",
-  cfn: "heat_cfn:init_application",
+  cfn: "heat_cfn",
   clients: [],
 };
 const since2025 = {
   api: "heat.api.openstack.wsgi:init_application",
-  cfn: "heat.api.cfn.wsgi:init_application",
+  cfn: "heat_cfn_api",
   clients: ["ec2authtoken"],
-};
-
-const cfnRules = (rule: string, actions: string[]): Record<string, string> =>
-  Object.fromEntries(actions.map((action) => [`cloudformation:${action}`, rule]));
-
-/**
- * Heat's defaults without `project_id:%(project_id)s`, which nobody passes: the CloudFormation API enforces with an empty
- * target (heat/api/cfn/v1/stacks.py). The engine limits each request to the stacks of the token's project.
- */
-const cfnPolicies = {
-  ...cfnRules("role:member", ["CreateStack", "UpdateStack", "CancelUpdateStack", "DeleteStack"]),
-  ...cfnRules("role:reader", [
-    "ListStacks",
-    "DescribeStacks",
-    "DescribeStackEvents",
-    "DescribeStackResources",
-    "ListStackResources",
-    "GetTemplate",
-    "ValidateTemplate",
-    "EstimateTemplateCost",
-  ]),
-  // Instances poll it for software deployments.
-  ...cfnRules("role:reader or role:heat_stack_user", ["DescribeStackResource"]),
 };
 
 /** Heat appends /v3/ec2tokens to Keystone's URL. That of the service catalog is public, and already ends with /v3. */
@@ -96,10 +74,7 @@ export function heat({
   keystone?: { internalUrl: string };
 }) {
   const { api, cfn, clients } = release < "2025.1" ? before2025 : since2025;
-  const signatures =
-    release < "2025.1"
-      ? { volumes: { programs: programs("heat_cfn.py") } }
-      : ec2TokensAt(keystone?.internalUrl ?? "");
+  const signatures = release < "2025.1" ? {} : ec2TokensAt(keystone?.internalUrl ?? "");
   const cfnUrl = (exposed?.cfn ?? { publicUrl }).publicUrl;
   return {
     name: "heat",
@@ -118,12 +93,13 @@ export function heat({
       // The engine does the work while they wait: with more threads, each request only waits longer for it.
       api: wsgi(api, { port: endpoints.api.port, threads: 2, health: "/healthcheck", databases: [] }),
       cfn: wsgi(
-        cfn,
+        `${cfn}:init_application`,
         {
           port: endpoints.cfn.port,
           threads: 2,
           health: "/healthcheck",
           databases: [],
+          volumes: { programs: programs(`${cfn}.py`) },
           ...signatures,
         },
         // uWSGI would log the signatures in query strings. Heat and the gateway log each request's path.
@@ -142,7 +118,7 @@ export function heat({
         ],
       }),
     },
-    policies: cfnPolicies,
+    policies,
     identity: {
       roles: ["heat_stack_user"],
       users: { [domainAdmin]: { secret: "domain-admin", roles: ["admin"], at: { domain } } },

@@ -115,6 +115,8 @@ export function magnum({
         ...(ca ? { drivers: { openstack_ca_file: ca.path } } : {}),
         // Where it logs in as well.
         keystone_authtoken: { www_authenticate_uri: `${keystone.internalUrl}/v3` },
+        // The legacy policies, which 2024.1 has by default, let any role in a project write.
+        oslo_policy: { enforce_new_defaults: true },
         certificates: { cert_manager_type: "barbican" },
         ...(hasHeatDriver
           ? {

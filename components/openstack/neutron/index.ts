@@ -13,6 +13,7 @@ import type { Network } from "../ovn/network";
 import { neutronConfig } from "./config";
 import { endpoints } from "./definition";
 import { metrics } from "./metrics";
+import { policies } from "./policies";
 import { networkOf, type NeutronSpec } from "./settings";
 import { launchers, metadataAgent, neutronWorkloads, ovnRepair, ovnSync } from "./workloads";
 
@@ -91,6 +92,7 @@ export function neutron(args: NeutronSurroundings) {
     databases: { neutron: "database" },
     metrics,
     messaging: true,
+    policies: policies(args.release),
     clients: ["nova", "placement", ...(args.named ? ["designate"] : [])],
     workloads: { ...neutronWorkloads(args), "metadata-agent": metadataAgent(args, metadata) },
     launchers: Object.values(launchers),

@@ -27,6 +27,7 @@ import { metrics } from "./metrics";
 import { consolePorts } from "./libvirt";
 import { certificates, certificatesJob, serversMove } from "./migration";
 import { nodeCertificates } from "./node-certificates";
+import { policies } from "./policies";
 import { fileLayout, schedulerFile } from "./program-files";
 import { reservationFilters } from "./reservations";
 import { scaleDownGuard, scaleDownGuardPolicy } from "./scale-down-guard";
@@ -289,6 +290,7 @@ export function nova(args: NovaSurroundings) {
     texts: isLibvirt && compute.cephDisks ? diskAccess(compute.cephDisks).access.texts : undefined,
     calls: ["glance", "placement", "neutron", "cinder", "barbican", ...(machines?.calls ?? [])],
     egress: console === "novnc" ? [consolePorts] : [],
+    policies,
     config: config("nova", {
       "nova.conf": {
         ...driver,

@@ -10,6 +10,7 @@ import { OpenStackService, type OpenStackServiceArgs } from "../../service/servi
 import { type Valkey, valkey, type ValkeyArgs } from "../../service/valkey";
 import type { EnvValues } from "../../service/values";
 import { endpoints } from "./definition";
+import { policies } from "./policies";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface ZaqarArgs<Given = object> extends OpenStackServiceArgs<Checked<"zaqar", Given>> {
@@ -103,6 +104,7 @@ export function zaqar(args: ZaqarSurroundings) {
     web: { ports: [80, 443] },
     // A subscriber may be a signal URL of Heat.
     callsGateway: true,
+    policies,
     config: config("zaqar", {
       "zaqar.conf": {
         // By default it asks nobody who he is.

@@ -13,24 +13,11 @@ import { keySecrets, services } from "../../../settings/services";
 import type { Recording } from "../infrastructure/record";
 import { recordServices, spec } from "./all-services";
 
-/** The objects that OVN patches for its RBAC. */
-const southbound = [
-  { apiVersion: "apps/v1", kind: "StatefulSet", metadata: { name: "ovn-sb" }, spec: {} },
-  { apiVersion: "v1", kind: "Service", metadata: { name: "ovn-sb-0" }, spec: { ports: [] } },
-  {
-    apiVersion: "networking.k8s.io/v1",
-    kind: "NetworkPolicy",
-    metadata: { name: "ovn-sb" },
-    spec: { ingress: [{}] },
-  },
-];
 let installed: Services;
 let recording: Recording;
 
 before(async () => {
-  ({ installed, recording } = await recordServices(({ release_name }) =>
-    release_name === "ovn" ? southbound : [],
-  ));
+  ({ installed, recording } = await recordServices());
 });
 
 const duplicatesIn = (items: unknown[]) => items.filter((item, index) => items.indexOf(item) !== index);

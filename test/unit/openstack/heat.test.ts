@@ -29,7 +29,7 @@ test("both APIs are served from the functions that the release has", () => {
       command.filter((word) => word.startsWith("--set=application=")),
     );
   const before = ["heat.httpd.heat_api", "heat_cfn"];
-  const since = ["heat.api.openstack.wsgi", "heat.api.cfn.wsgi"];
+  const since = ["heat.api.openstack.wsgi", "heat_cfn_api"];
   const expected = (modules: string[]) =>
     modules.map((module) => `--set=application=${module}:init_application`);
   assert.deepEqual(modules("2024.2"), expected(before));
@@ -138,7 +138,11 @@ test("each CloudFormation policy is Heat's default without the project check, wh
   const defaults = [...text.matchAll(/"(cloudformation:\w+)": \{.*?"default":"(.*?)"/g)].map(
     ([, rule, check]) => [rule, check!.replaceAll(" and project_id:%(project_id)s", "").replace(/[()]/g, "")],
   );
-  assert.deepEqual(heat({ ...args, release: "2024.1" }).policies, Object.fromEntries(defaults));
+  const ours = Object.entries(heat({ ...args, release: "2024.1" }).policies);
+  assert.deepEqual(
+    Object.fromEntries(ours.filter(([rule]) => rule.startsWith("cloudformation:"))),
+    Object.fromEntries(defaults),
+  );
 });
 
 test("what was deleted can be looked up for a month, not for an hour", () => {

@@ -75,6 +75,7 @@ test("every port has a proxy that speaks TLS, also of programs that take any num
 test("Gnocchi's Job verifies an S3 store with the same CAs as its API", () => {
   const store = { type: "s3", endpoint: "https://s3.example.org", bucket: "measures", secret: "s3" } as const;
   const own = gnocchi({
+    release: "2024.1",
     store,
     storage: { size: "1Gi", accessMode: "ReadWriteMany" },
     database: { host: "database", port: 3306 },

@@ -13,7 +13,7 @@ const database = surroundings.database!;
 const storage = { size: "10Gi", accessMode: "ReadWriteMany" } as const;
 
 test("Measures lie in a volume that all of Gnocchi's programs see, or in an object store", () => {
-  const own = serviceValues(gnocchi({ storage, database }), surroundings);
+  const own = serviceValues(gnocchi({ release: "2024.1", storage, database }), surroundings);
   assert.equal(own.claims!.measures!.accessMode, "ReadWriteMany");
   for (const pod of [own.workloads.api!, own.workloads.metricd!, own.jobs!["store-upgrade"]!])
     assert.equal(pod.volumes!.measures!.claim, "measures");
@@ -24,7 +24,7 @@ test("Measures lie in a volume that all of Gnocchi's programs see, or in an obje
     bucket: "measures",
     secret: "keys",
   } as const;
-  const far = serviceValues(gnocchi({ storage, database, store }), surroundings);
+  const far = serviceValues(gnocchi({ release: "2024.1", storage, database, store }), surroundings);
   assert.deepEqual(far.claims, {});
   assert.match(far.files["gnocchi.conf"]!, /s3_bucket_prefix = measures/);
   const key = far.workloads.metricd!.env!.find(({ name }) => name === "OS_STORAGE__S3_SECRET_ACCESS_KEY");
@@ -59,7 +59,7 @@ test("What is measured is a file of its own, for which settings may have another
 });
 
 const rating = (args: Partial<Parameters<typeof cloudkitty>[0]> = {}) =>
-  serviceValues(cloudkitty({ region: "RegionOne", database, ...args }), surroundings);
+  serviceValues(cloudkitty({ release: "2024.1", region: "RegionOne", database, ...args }), surroundings);
 
 test("Cloudkitty asks for the steps in which Gnocchi keeps what is measured", () => {
   const period = (seconds: number) => ({ config: { "cloudkitty.conf": { collect: { period: seconds } } } });

@@ -10,6 +10,7 @@ from typing import Any
 
 from heat.api.aws import ec2token
 from heat.httpd.heat_api_cfn import init_application
+from heat_signals import enforce_signal_policy
 from keystoneauth1 import loading, plugin, session
 from oslo_config import cfg
 
@@ -34,3 +35,5 @@ if hasattr(ec2token, "ks_noauth"):
     ec2token.ks_noauth = SimpleNamespace(NoAuth=service_user)
 else:
     ec2token.requests = SimpleNamespace(post=post)
+
+enforce_signal_policy()

@@ -1,0 +1,17 @@
+import type { Policies } from "../../../releases/catalogue/policies";
+
+/** Without `enforce_new_defaults`, 2024.1 has only the tenant's name for a project in its targets. */
+const isProject = (prefix: string): string =>
+  `project_id:%(${prefix}project_id)s or project_id:%(${prefix}tenant_id)s`;
+
+/**
+ * By default, any role adds records to a zone that is shared with its project, and accepts a zone transfer. Designate's
+ * internal contexts have `admin` without `member`.
+ */
+export const policies: Policies = {
+  create_recordset: [
+    "(role:admin and ('PRIMARY':%(zone_type)s or 'SECONDARY':%(zone_type)s))",
+    `(role:member and 'PRIMARY':%(zone_type)s and (${isProject("")} or 'True':%(zone_shared)s))`,
+  ].join(" or "),
+  create_zone_transfer_accept: `role:admin or (role:member and (${isProject("target_")} or None:%(target_project_id)s or None:%(target_tenant_id)s))`,
+};
