@@ -74,6 +74,6 @@ export function addImageCommands(program: CliCommand): void {
       "Print the SBOM of an image that this project builds",
       "Prints SPDX 2.3 JSON with its Debian packages, Python packages and Go modules. Builds the image if it is not cached.",
     )
-    .argument("<image>", "Name and tag, such as openstack:2024.1")
+    .argument("<image>", "Name and tag, such as openstack:2026.1")
     .runs(async () => (await import("../images/contents")).contents);
 }

@@ -14,11 +14,10 @@ describe("The policy pack", { concurrency: 2 }, () => {
   test("base keeps all rules, and is told of images without a digest", async () => {
     const { code, stdout } = await preview({
       "genestack:services": serviceNames,
-      "genestack:ceilometer": { release: "2025.1" },
-      "genestack:keystone": { image: "own/keystone:2024.1" },
+      "genestack:keystone": { image: "own/keystone:2026.1" },
     });
     assert.equal(code, 0, stdout.slice(-3000));
-    assert.match(stdout, /\[advisory\] +image-digests[^[]*own\/keystone:2024\.1.*fix: /);
+    assert.match(stdout, /\[advisory\] +image-digests[^[]*own\/keystone:2026\.1.*fix: /);
     assert.doesNotMatch(stdout, /can't be known|warning: rule /);
   });
 
@@ -26,6 +25,7 @@ describe("The policy pack", { concurrency: 2 }, () => {
   const violations = {
     "genestack:services": ["keystone"],
     "genestack:retainData": "false",
+    "genestack:internalTls": "false",
     "genestack:keystone": patched({ kind: "Deployment" }, { template: { spec: { containers } } }),
     "genestack:database": patched({ kind: "MariaDB" }, { primaryService: { type: "LoadBalancer" } }),
     "genestack:queue": { replicas: 1 },

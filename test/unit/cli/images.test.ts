@@ -37,7 +37,7 @@ test("The images of a stack are listed with where they come from", async () => {
   }
   assert.match(
     (await run("images", "list")).out,
-    /^docker\.io\/openstackhelm\/libvirt:\S+ +public registry/m,
+    /^quay\.io\/airshipit\/libvirt:2026\.1\S+ +public registry/m,
   );
   await assert.rejects(
     run("images", "list", "--stack", "bsae"),
@@ -48,7 +48,8 @@ test("The images of a stack are listed with where they come from", async () => {
 test("All images of the stack base are built here; of releases that are not, the published ones stand in", async () => {
   const settings = await settingsOf("base");
   const { built, published } = originsOf(settings);
-  for (const name of ["openstack:2024.1", "libvirt:11.3"]) assert.ok(built.includes(name), name);
+  for (const name of ["openstack:2026.1", "skyline:2026.1", "libvirt:11.3"])
+    assert.ok(built.includes(name), name);
   assert.deepEqual(published, []);
   const of = (service: "skyline" | "glance", release: string) =>
     originsOf({ ...settings, [service]: { ...settings[service], release } });
