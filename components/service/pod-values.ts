@@ -1,3 +1,4 @@
+import { wrappersOf } from "../../releases/advisories";
 import { policyFile } from "../../releases/catalogue/policies";
 import { audited } from "./audit";
 import { awaitConnections } from "./await-connections";
@@ -56,7 +57,7 @@ export function podValues(
       ...(read.length > 0 ? { config: { path: `/etc/${name}`, files: read } } : {}),
       ...(Object.values(volumes).some(({ path }) => path === state) ? {} : { state: { path: state } }),
       ...volumes,
-      ...programs(commands, volumes.programs?.files),
+      ...programs(commands, wrappersOf(name, around.release), volumes.programs?.files),
     },
   };
 }
@@ -82,13 +83,22 @@ export function volumesOf({
 /** Placement 2024.1 would look for policy.json. */
 const policyVariable: EnvValues = { name: environmentName("oslo_policy", "policy_file"), value: policyFile };
 
-/** The volume with the programs that are named in commands or besides, and what they import of each other. */
-function programs(commands: string[][], others: string[] = []): Record<string, VolumeValues> {
+/**
+ * The volume with the programs that are named in commands or besides, and what they import of each other.
+ *
+ * @param wrappers the scripts that close the service's advisories, for a pod whose programs load them
+ */
+function programs(
+  commands: string[][],
+  wrappers: string[],
+  others: string[] = [],
+): Record<string, VolumeValues> {
   const words = commands
     .flat()
     .map((word) => word.replace(/^--wsgi-file=/, ""))
     .filter((word) => word.startsWith(`${PROGRAMS}/`));
-  const files = withImports([...others, ...words.map((word) => word.slice(PROGRAMS.length + 1))]);
+  const named = withImports([...others, ...words.map((word) => word.slice(PROGRAMS.length + 1))]);
+  const files = named.includes("advisories.py") ? withImports([...named, ...wrappers]) : named;
   return files.length > 0 ? { programs: { path: PROGRAMS, files } } : {};
 }
 

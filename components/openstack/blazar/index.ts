@@ -103,6 +103,8 @@ export function blazar({
           os_admin_project_domain_name: serviceDomain,
           os_region_name: region,
         },
+        // The v2 API lets every user list, change and delete all leases (OSSA-2026-040). The service catalog has only v1.
+        api: { api_v2_controllers: [] },
         manager: {
           plugins: ["physical.host.plugin", "virtual.instance.plugin", "virtual.floatingip.plugin"],
         },

@@ -38,7 +38,10 @@ export interface GlanceArgs<Given = {}> extends OpenStackServiceArgs<Checked<"gl
   storage: Claim;
   /** What holds images, by name; the first one is the default. Default: one of type `file`. */
   stores?: ImageStores;
-  /** Private addresses of web servers from which users may import images, such as 10.1.2.3/32. Default: none. */
+  /**
+   * Enables the import method web-download, from the Internet and from these private addresses, such as 10.1.2.3/32.
+   * Default: the method is disabled.
+   */
   webServers?: string[];
   /** Whether Nova may register snapshots that it has cloned inside Ceph. Default: false. */
   directSnapshots?: boolean;
@@ -50,11 +53,10 @@ export interface GlanceArgs<Given = {}> extends OpenStackServiceArgs<Checked<"gl
 export class Glance<const Given = {}> extends OpenStackService {
   constructor(name: string, args: GlanceArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Glance", name, glance(args), args, opts);
-    for (const message of openStoreWarnings(
-      args.stores ?? usualStores,
-      userOptions(args),
-      args.objectStorage,
-    ))
+    const options = {
+      DEFAULT: { enabled_import_methods: importMethods(args.webServers), ...userOptions(args).DEFAULT },
+    };
+    for (const message of openStoreWarnings(args.stores ?? usualStores, options, args.objectStorage))
       warn(message, this);
   }
 
@@ -83,6 +85,13 @@ const userOptions = ({
   config?: object;
   unchecked?: Configuration;
 }): Groups => mergeConfiguration(config as Configuration, unchecked)["glance-api.conf"] ?? {};
+
+/** With web-download, users can make Glance fetch internal URLs (OSSA-2026-004, OSSA-2026-038), so a stack must ask for it. */
+const importMethods = (webServers?: string[]): string[] => [
+  "glance-direct",
+  ...(webServers ? ["web-download"] : []),
+  "copy-image",
+];
 
 const manage = `${environment}/bin/glance-manage`;
 const port = endpoints.api.port;
@@ -243,7 +252,7 @@ export function glance({
           // As many as other services give to a page. By default 25: the client would ask 80 times for 2,000 images.
           limit_param_default: 1000,
           enabled_backends,
-          enabled_import_methods: ["glance-direct", "web-download", "copy-image"],
+          enabled_import_methods: importMethods(webServers),
           node_staging_uri: `file://${home}/staging`,
           // Lets Cinder clone an image in Ceph instead of copying it.
           show_image_direct_url: showsDirectUrl(stores, options),

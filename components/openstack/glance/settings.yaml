@@ -20,6 +20,10 @@ glance.stores.NAME.cidrs:
 glance.stores.NAME.container:
   description: Swift container.
   example: images
+glance.webServers:
+  description: Enables the import method web-download, from the Internet and from these private CIDRs. The list may be empty.
+  default: web-download is disabled
+  example: [10.1.2.3/32]
 glance.purgeAfterDays:
   description: Age in days at which the properties, tags and locations of deleted images are purged.
   default: "`30`"

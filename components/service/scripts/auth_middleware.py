@@ -8,6 +8,7 @@ import runpy
 import sys
 from typing import Any
 
+import advisories
 import wrapt
 
 
@@ -31,6 +32,8 @@ def patch(module: Any) -> None:
 
         add_audit_filter(module.AuthProtocol)
 
+
+advisories.load()
 
 if __name__ == "__main__":
     del sys.argv[0]

@@ -44,7 +44,14 @@ test("Horizon is served by uwsgi, its files as well, from where they are made be
 test("the settings of a cloud are found ahead of those in the image", () => {
   assert.deepEqual(volumes!.programs, {
     path: "/programs",
-    files: ["local.py", "horizon_compress.py", "horizon_login.py", "wsgi_loader.py", "auth_middleware.py"],
+    files: [
+      "local.py",
+      "horizon_compress.py",
+      "horizon_login.py",
+      "wsgi_loader.py",
+      "auth_middleware.py",
+      "advisories.py",
+    ],
   });
   assert.ok(env!.some((one) => one.name === "PYTHONPATH" && "value" in one && one.value === "/programs"));
 });

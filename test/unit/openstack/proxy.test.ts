@@ -17,8 +17,11 @@ test("requests wait in a proxy on the port of the service, as many as there are 
   assert.deepEqual(volumes!.programs!.files, [
     "wsgi_loader.py",
     "auth_middleware.py",
+    "advisories.py",
     "no-clients.sh",
     "proxy.cfg",
+    "ossa_2026_050.py",
+    "ossa_2026_052.py",
   ]);
   assert.deepEqual(
     leave,

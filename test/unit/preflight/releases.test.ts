@@ -5,7 +5,13 @@ import { cloudSettings } from "../../../settings/read";
 
 const warnings = (given: object, today = "2026-12-01") =>
   releaseWarnings(
-    cloudSettings({ footprint: "base", domain: "example.org", services: ["keystone", "glance"], ...given }),
+    cloudSettings({
+      footprint: "base",
+      domain: "example.org",
+      imageRegistry: "registry.example.org",
+      services: ["keystone", "glance"],
+      ...given,
+    }),
     new Date(today),
   );
 
@@ -14,11 +20,50 @@ test("A release gets a warning from the day after its maintenance ends", () => {
   assert.match(warnings({ release: "2025.1" }, "2026-10-03").join(), /no longer gets security fixes/);
 });
 
-test("The warning names only the advisories of the installed services and their releases", () => {
-  const [older, newer, ...others] = warnings({ glance: { release: "2025.1" } });
-  assert.match(older!, /^OpenStack 2024\.1 .*\(keystone\)\n {2}keystone: .*OSSA-2026-005.*\n {2}fix: /);
-  assert.match(newer!, /^OpenStack 2025\.1 .*\(glance\)\n {2}glance: .* include OSSA-2026-038\n {2}fix: /);
-  assert.deepEqual(others, []);
+/** The lines of the warning about advisories. */
+const open = (given: object): string[] =>
+  warnings(given)
+    .filter((warning) => warning.includes("advisories are open"))
+    .flatMap((warning) => warning.split("\n  ").slice(1, -1));
+
+test("No advisory is open in the default services of a release that this project builds", () => {
+  for (const release of [undefined, "2025.1", "2026.1"])
+    assert.deepEqual(open({ services: undefined, release }), []);
+});
+
+test("An advisory without a fix is named only for the releases whose package it affects", () => {
+  const services = ["keystone", "glance", "neutron", "ironic"];
+  assert.deepEqual(open({ services }), ["ironic: OSSA-2026-013, OSSA-2026-018, OSSA-2026-023"]);
+  assert.deepEqual(open({ services, ironic: { release: "2025.1" } }), []);
+});
+
+test("A setting that exposes an advisory gets it named, in a maintained release too", () => {
+  const methods = (enabled_import_methods: string[]) => ({
+    "glance-api.conf": { DEFAULT: { enabled_import_methods } },
+  });
+  assert.deepEqual(open({ glance: { webServers: [] } }), ["glance: OSSA-2026-004, OSSA-2026-038"]);
+  const release = "2026.1";
+  assert.deepEqual(open({ release, glance: { webServers: [] } }), ["glance: OSSA-2026-038"]);
+  assert.deepEqual(open({ release, glance: { config: methods(["web-download"]) } }), [
+    "glance: OSSA-2026-038",
+  ]);
+  assert.deepEqual(open({ release, glance: { webServers: [], config: methods(["glance-direct"]) } }), []);
+  assert.deepEqual(open({ release: "2026.2", glance: { webServers: [] } }), []);
+});
+
+test("OSSA-2026-006 is named for airshipit's Skyline, but not for ours", () => {
+  const given = { services: undefined, release: "2026.1" };
+  const image = "quay.io/airshipit/skyline:2025.2-ubuntu_noble";
+  assert.deepEqual(open({ ...given, skyline: { release: "2025.2", image } }), ["skyline: OSSA-2026-006"]);
+  assert.deepEqual(open(given), []);
+});
+
+test("Images that this project did not build get one warning", () => {
+  const firstLines = (given: object) =>
+    warnings({ release: "2026.1", ...given }).map((warning) => warning.split("\n")[0]);
+  const unknown = "the package versions in these images are unknown, so they may lack security fixes";
+  assert.deepEqual(firstLines({ imageRegistry: undefined }), [`${unknown} (keystone, glance)`]);
+  assert.deepEqual(firstLines({ glance: { image: "example.org/glance:1" } }), [`${unknown} (glance)`]);
 });
 
 test("A release that has never been run gets a warning, even if it is unknown", () => {

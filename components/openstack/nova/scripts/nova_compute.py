@@ -13,6 +13,7 @@ from typing import Any
 # First, because it applies eventlet's patches.
 import nova.cmd.compute
 import nova.virt.driver
+from advisories import load as load_advisory_wrappers
 from moved_lock import has_moved
 
 load_driver = nova.virt.driver.load_compute_driver
@@ -35,5 +36,6 @@ def load_guarded_driver(*arguments: Any) -> nova.virt.driver.ComputeDriver:
 
 if __name__ == "__main__":
     nova.virt.driver.load_compute_driver = load_guarded_driver
+    load_advisory_wrappers()
     del sys.argv[0]
     runpy.run_path(sys.argv[0], run_name="__main__")
