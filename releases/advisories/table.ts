@@ -98,6 +98,8 @@ export const advisories: Advisory[] = [
     affected: ">=14.0.0 <27.0.2, >=28.0.0 <28.0.2, >=29.0.0 <29.0.2",
     wrapper: "ossa_2026_015.py",
   },
+  // A second path to the same result, which no version has closed.
+  { id: "OSSA-2026-015", service: "keystone", affected: ">=14.0.0", wrapper: "ossa_2026_015_keys.py" },
   {
     id: "OSSA-2026-017",
     service: "ironic",

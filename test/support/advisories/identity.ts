@@ -64,6 +64,12 @@ const cases: Record<string, Case["run"]> = {
     await expect(200, alice.call("identity", keys));
   },
 
+  "OSSA-2026-015: a user creates no credential for another user": async ({ alice, bob }) => {
+    await expect(403, credential(bob, { user_id: alice.user }));
+    for (const key of ["user-id", "user:id"]) await expect(400, credential(bob, { [key]: alice.user }));
+    await expect(201, credential(bob, { "issued-by": "bob" }));
+  },
+
   "OSSA-2026-015: an application credential logs in only as its owner": async ({ alice, bob }) => {
     const login = await applicationLogin(bob);
     const naming = ({ user }: Session) =>

@@ -45,7 +45,7 @@ test("A service gets the wrappers for its own packages and libraries, in affecte
     "ossa_2026_061.py",
   ]);
   assert.deepEqual(wrappersOf("glance", "2026.1"), ["ossa_2026_061.py"]);
-  assert.deepEqual(wrappersOf("keystone", "2026.1"), []);
+  assert.deepEqual(wrappersOf("cinder", "2026.1"), []);
   assert.deepEqual(wrappersOf("horizon", "2025.1"), []);
   assert.deepEqual(wrappersOf("glance", "2031.1"), []);
 });
