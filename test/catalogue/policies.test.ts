@@ -1,9 +1,13 @@
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { test } from "node:test";
+import { run } from "../../lib/run";
 import { pythonOf } from "../../local/catalogue/environments";
 import { listPolicies } from "../../local/catalogue/policies";
 import { policyCatalogue, rulesIn } from "../../releases/catalogue/policies";
 import { parsePolicy } from "../../releases/catalogue/policy-language";
+import { mayPass, roles } from "../support/policies";
+import { deployedEnforcers } from "../unit/openstack/enforcers";
 
 const known = policyCatalogue();
 
@@ -24,5 +28,31 @@ for (const release of known.nova!.releases)
         assert.deepEqual({ ...ours.get(name), releases: undefined }, { ...rule, releases: undefined }, place);
         assert.equal(parsePolicy(rule.default).wrong, undefined, place);
       }
+    }
+  });
+
+for (const release of known.nova!.releases)
+  test(`In ${release}, mayPass reports every rule that oslo.policy grants`, async () => {
+    const asked = (await deployedEnforcers(release)).flatMap(({ service, ours, upstream }) =>
+      [ours, upstream].flatMap((enforcer) =>
+        [roles.reader, roles.member].map((held) => ({ service, enforcer, held })),
+      ),
+    );
+    const input = JSON.stringify(
+      asked.map(({ enforcer, held }) => ({ ...enforcer, rules: [...enforcer.rules], roles: held })),
+    );
+    const output = await run(await pythonOf(release), [join(__dirname, "enforce.py")], {
+      input,
+      env: { PYTHONWARNINGS: "ignore" },
+    });
+    const granted: string[][] = JSON.parse(output);
+    for (const [index, { service, enforcer, held }] of asked.entries()) {
+      const place = `${service}, ${held[0]}`;
+      assert.notDeepEqual(granted[index], [], place);
+      assert.deepEqual(
+        granted[index]!.filter((rule) => !mayPass(enforcer, rule, held)),
+        [],
+        place,
+      );
     }
   });
