@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { UserError } from "../../lib/error";
+import { readsAnother } from "../../releases/catalogue/check-policies";
 import type { Policies } from "../../releases/catalogue/policies";
 import type { Release } from "../../releases/versions";
 import { HelmChart, type KubeObject, type Patch, WORKLOADS } from "../chart";
@@ -153,7 +154,9 @@ export class OpenStackService extends pulumi.ComponentResource {
     // A service's own types have no index signature, which those for any service have.
     const args = given as OpenStackServiceArgs;
     this.service = description.name;
-    this.policies = { ...description.policies, ...args.policies };
+    // A policy file that the user's options name replaces the built-in policies.
+    const hasOwnFile = readsAnother({ service: description.name, config: args.config });
+    this.policies = { ...(hasOwnFile ? {} : description.policies), ...args.policies };
     this.metrics = description.metrics;
     this.release = args.release;
     this.image = args.image;

@@ -178,6 +178,15 @@ test("the chart of all services gets the service's values under its name", async
   assert.deepEqual(values.workloads.api.command, ["api", "1"]);
 });
 
+test("the user's policies win over the built-in ones, and the user's policy file replaces them", async () => {
+  const [create, remove] = ["os_compute_api:os-keypairs:create", "os_compute_api:os-keypairs:delete"];
+  const description = { policies: { [create]: "role:member", [remove]: "role:member" } };
+  const overridden = await recordNova({ description, args: { policies: { [create]: "@" } } });
+  assert.deepEqual(overridden.nova.policies, { [create]: "@", [remove]: "role:member" });
+  const config = { "nova.conf": { oslo_policy: { policy_file: "/etc/site/policy.yaml" } } };
+  assert.deepEqual((await recordNova({ description, args: { config } })).nova.policies, {});
+});
+
 test("a patch reaches the objects of the chart", async () => {
   const patches = [{ target: { name: "nova-api" }, patch: { spec: { minReadySeconds: 7 } } }];
   const { named } = await recordNova({ args: { patches } });
