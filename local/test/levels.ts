@@ -49,6 +49,7 @@ export const standardSet = [
   "test/services/backends.test.ts",
   "test/services/catalog.test.ts",
   "test/services/related.test.ts",
+  "test/services/roles.test.ts",
   "test/services/safeguards.test.ts",
   "test/e2e/1-image-contents.test.ts",
   "test/e2e/1-instance.test.ts",
