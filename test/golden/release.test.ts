@@ -18,6 +18,6 @@ test("An unquoted genestack:release selects the images, and the preview warns ab
   assert.match(container("nova-api").image, /:2026\.1-/);
   assert.match(container("nova-api").command.join(" "), /=nova_api:application=$/);
   assert.match(container("nova-metadata").command.join(" "), /=nova\.wsgi\.metadata:application=$/);
-  assert.match(JSON.stringify(diagnostics), /keystone: unfixed advisories include OSSA-2026-005/);
+  assert.match(JSON.stringify(diagnostics), /2024\.1 no longer gets security fixes \(keystone\)/);
   assert.match(JSON.stringify(diagnostics), /never run OpenStack 2025\.2 \(glance\)/);
 });

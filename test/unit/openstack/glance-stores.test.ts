@@ -103,3 +103,10 @@ test("A store of unknown address stays reachable, with a warning while web-downl
   assert.match(warnings[0]!, /TCP 443 to every address.*genestack:glance\.stores\.s3\.cidrs/);
   assert.deepEqual(openStoreWarnings({ s3 }, { DEFAULT: { enabled_import_methods: ["glance-direct"] } }), []);
 });
+
+test("Only webServers enables web-download, even if it is empty", () => {
+  const methods = (more: Partial<Args>) =>
+    describe({ s3 }, more).config["glance-api.conf"].DEFAULT.enabled_import_methods;
+  assert.deepEqual(methods({}), ["glance-direct", "copy-image"]);
+  assert.deepEqual(methods({ webServers: [] }), ["glance-direct", "web-download", "copy-image"]);
+});
