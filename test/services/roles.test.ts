@@ -266,6 +266,33 @@ test("A reader cannot have Neutron allocate a topology", async () => {
   assert.ok([200, 409].includes((await api("member", "network")(call)).status));
 });
 
+test("In a zone that is shared with its project, a member adds records and a reader does not", async () => {
+  const stranger = api("stranger", "dns");
+  const zone = await create(stranger, "/v2/zones", {
+    name: `${name}-shared.example.`,
+    email: "dns@example.org",
+  });
+  await create(stranger, `/v2/zones/${zone.id}/shares`, { target_project_id: project });
+  const recordsets = `/v2/zones/${zone.id}/recordsets`;
+  const body = { name: `www.${zone.name}`, type: "A", records: ["192.0.2.1"] };
+  await refused(api("reader", "dns")(`POST ${recordsets}`, { body }));
+  await create(api("member", "dns"), recordsets, body);
+});
+
+test("Horizon offers a member the actions whose policies are built in", async () => {
+  const rules = [
+    ["dns", "create_recordset"],
+    ["compute", "os_compute_api:os-keypairs:create"],
+  ];
+  for (const person of ["reader", "member"] as const) {
+    const horizon = await horizonClient(urls.horizon!, userOf(person));
+    for (const rule of rules) {
+      const { allowed } = json(await horizon("POST /policy/", { body: { rules: [rule] } }));
+      assert.equal(allowed, person === "member", `${person}: ${rule}`);
+    }
+  }
+});
+
 test("A reader cannot set the PTR record of a floating IP", async () => {
   const neutron = api("member", "network");
   const [external] = json(await neutron("GET /v2.0/networks?name=external")).networks;

@@ -1,6 +1,6 @@
 import type { Policies } from "../../../releases/catalogue/policies";
 
-/** Without `enforce_new_defaults`, 2024.1 has only the tenant's name for a project in its targets. */
+/** Without `enforce_new_defaults`, 2024.1 has `tenant_id` in its targets, and no `project_id`. */
 const isProject = (prefix: string): string =>
   `project_id:%(${prefix}project_id)s or project_id:%(${prefix}tenant_id)s`;
 
@@ -9,9 +9,7 @@ const isProject = (prefix: string): string =>
  * internal contexts have `admin` without `member`.
  */
 export const policies: Policies = {
-  create_recordset: [
-    "(role:admin and ('PRIMARY':%(zone_type)s or 'SECONDARY':%(zone_type)s))",
-    `(role:member and 'PRIMARY':%(zone_type)s and (${isProject("")} or 'True':%(zone_shared)s))`,
-  ].join(" or "),
+  // It names the zone types that it excludes, because Horizon evaluates it without a type.
+  create_recordset: `not 'CATALOG':%(zone_type)s and (role:admin or (role:member and not 'SECONDARY':%(zone_type)s and (${isProject("")} or 'True':%(zone_shared)s)))`,
   create_zone_transfer_accept: `role:admin or (role:member and (${isProject("target_")} or None:%(target_project_id)s or None:%(target_tenant_id)s))`,
 };
