@@ -249,6 +249,11 @@ export interface Workload
    * they hold neither a thread nor a connection to the database.
    */
   requests?: (workers: number) => number;
+  /**
+   * HAProxy condition for the requests whose bodies the proxy streams, at any size. They get half of `requests`. Any client
+   * can meet the condition, so the workload must refuse an anonymous one before it reads the body. Default: none.
+   */
+  uploads?: string;
   /** Whether it speaks HTTP at its port, so that a proxy can stand before it. Default: true. */
   http?: false;
   /** Option of [DEFAULT] with its port, of programs whose command does not say it. */
@@ -285,6 +290,9 @@ export interface Claim {
   /** StorageClass. Default: that of all volumes. */
   storageClass?: string;
 }
+
+/** The `uploads` of a dashboard. Browsers send a Content-Length, and only a file makes a body larger than 1 MiB. */
+export const browserUploads = `{ req.hdr_val(Content-Length) gt ${2 ** 20} }`;
 
 /**
  * An API served by uwsgi. `application` is `module:function`, where the function makes the WSGI application: unlike the

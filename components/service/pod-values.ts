@@ -129,7 +129,7 @@ export function workloadValues(
     ...(checks ? [checks.ready, checks.alive] : []),
     ...(leave ? [leave] : []),
     ...(alive ? [alive] : []),
-    ...(proxy ? [[proxyFile, ...(proxy.certificate ? [proxyProgram] : [])]] : []),
+    ...(proxy ? [proxyFiles, noClients(port!), proxy.certificate ? [proxyProgram] : []] : []),
     ...Object.values(beside ?? {}),
   ];
   const limits = workload.accounts === false ? [] : limitsEnvironment(description);
@@ -168,7 +168,7 @@ const withLongShutdown = (workload: Workload, seconds: number, queuePort: number
   leave: pythonCommand("stop_disconnected.py", `${queuePort}`),
 });
 
-const proxyFile = `${PROGRAMS}/proxy.cfg`;
+const proxyFiles = [`${PROGRAMS}/proxy.cfg`, `${PROGRAMS}/proxy.lua`];
 const proxyProgram = `${PROGRAMS}/proxy.sh`;
 
 /** Of a program that does not say how many it works on at a time: as many as the proxy takes. */
@@ -176,13 +176,15 @@ const manyRequests = 500;
 
 /** The proxy that has the workload's port instead of the program. */
 function proxyOf(
-  { port, requests, http }: Workload,
+  { port, requests, uploads, http }: Workload,
   { proxyImage, workers, internalTls }: Surroundings,
 ): WorkloadValues["proxy"] {
   if (!proxyImage || !port || http === false || !(requests || internalTls)) return undefined;
+  const concurrent = requests?.(workers) ?? manyRequests;
   return {
     port: portBehindProxy(port),
-    requests: requests?.(workers) ?? manyRequests,
+    requests: concurrent,
+    ...(uploads ? { uploads: { condition: uploads, requests: Math.ceil(concurrent / 2) } } : {}),
     ...(internalTls ? { certificate: internalTls.certificate } : {}),
   };
 }

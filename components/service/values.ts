@@ -156,6 +156,13 @@ const workload = pod.extend({
       port: port.describe("The port that the process listens on; the proxy has the workload's port."),
       requests: z.int().min(1).describe("Concurrent requests that the process receives; others wait."),
       certificate: name.optional().describe("Secret of type kubernetes.io/tls. Default: no TLS."),
+      uploads: z
+        .strictObject({
+          condition: z.string().min(1).describe("HAProxy condition that selects them."),
+          requests: z.int().min(1).describe("How many of the concurrent requests may be uploads."),
+        })
+        .optional()
+        .describe("Requests whose bodies are streamed. Default: the proxy receives every body first."),
     })
     .optional()
     .describe("Runs proxyImage as a sidecar in front of the process."),

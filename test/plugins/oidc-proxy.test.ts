@@ -10,6 +10,7 @@ import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { keystone } from "../../components/openstack/keystone";
 import { serviceValues } from "../../components/service/service-values";
+import { scriptPath } from "../../components/service/script-files";
 import { unpackHaproxy } from "../support/haproxy";
 import { around } from "../unit/openstack/around";
 
@@ -53,10 +54,9 @@ async function behindProxy(work: (port: number) => Promise<void>): Promise<void>
   const file = join(folder, "proxy.cfg");
   writeFileSync(
     file,
-    files["proxy.cfg"]!.replace("127.0.0.1:25000", `127.0.0.1:${portOf(apache)}`).replace(
-      'bind :"${PORT}"',
-      'bind 127.0.0.1:"${PORT}"',
-    ),
+    files["proxy.cfg"]!.replace("127.0.0.1:25000", `127.0.0.1:${portOf(apache)}`)
+      .replace('bind :"${PORT}"', 'bind 127.0.0.1:"${PORT}"')
+      .replace("/programs/proxy.lua", scriptPath("proxy.lua")),
   );
   const env = { ...process.env, PORT: `${port}`, PROGRAM_PORT: `${portOf(program)}`, REQUESTS: "2" };
   const proxy = spawn(haproxy, [...loaderArgs, "-db", "-q", "-f", file], { env, stdio: "inherit" });

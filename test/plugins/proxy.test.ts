@@ -1,16 +1,20 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { after, before, test, type TestContext } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { programText } from "../../components/service/program";
+import { scriptPath } from "../../components/service/script-files";
 import { unpackHaproxy } from "../support/haproxy";
 import { send } from "../support/requests";
+import { trickle } from "../support/slow-request";
 
 const image = mkdtempSync(join(tmpdir(), "genestack-haproxy-"));
 let haproxy: [string, ...string[]];
@@ -23,16 +27,25 @@ async function listen(handler?: RequestListener) {
   return { server, port: (server.address() as AddressInfo).port };
 }
 
-/** Runs HAProxy before an API with one thread, which never finishes /hang and otherwise returns the request's headers. */
+/** Never finishes /hang, returns the body of /echo, refuses /refuse without reading it, and otherwise returns the headers. */
+const serve: RequestListener = (request, response) => {
+  if (request.url === "/echo")
+    buffer(request).then(
+      (body) => response.end(body),
+      () => undefined,
+    );
+  else if (request.url === "/refuse") response.writeHead(401).end();
+  else if (request.url !== "/hang") response.end(JSON.stringify(request.headers));
+};
+
+/** Runs HAProxy before an API with one thread. */
 async function startProxy(
   context: TestContext,
   queue: string,
   env: Record<string, string> = {},
   command = (file: string) => [...haproxy, "-db", "-q", "-f", file],
 ) {
-  const api = await listen(
-    ({ url, headers }, response) => url === "/hang" || response.end(JSON.stringify(headers)),
-  );
+  const api = await listen(serve);
   const free = await listen();
   free.server.close();
   const folder = mkdtempSync(join(tmpdir(), "genestack-proxy-"));
@@ -41,6 +54,7 @@ async function startProxy(
     file,
     programText("proxy.cfg")
       .replace("bind :", "bind 127.0.0.1:")
+      .replace("/programs/proxy.lua", scriptPath("proxy.lua"))
       .replace(/timeout queue \w+/, `timeout queue ${queue}`),
   );
   const [program, ...args] = command(file);
@@ -102,6 +116,82 @@ test("X-Forwarded-For is kept behind a gateway, and replaced behind a NodePort",
   const direct = await received({ DIRECT: "true" });
   assert.equal(direct["x-forwarded-for"], "127.0.0.1");
   assert.doesNotMatch(JSON.stringify(direct), /192\.0\.2/);
+});
+
+const MiB = 2 ** 20;
+const textOf = (bytes: number): Buffer => Buffer.from(randomBytes(bytes / 2).toString("hex"));
+
+for (const [size, head, chunked] of [
+  [1000, 10, false],
+  [80_000, 10, false],
+  [80_000, 70_000, false],
+  [4 * MiB, 2 * MiB, false],
+  [1000, 10, true],
+  [4 * MiB, 2 * MiB, true],
+] as const)
+  test(`a ${chunked ? "chunked " : ""}body that stalls at byte ${head} of ${size} holds no slot, and arrives intact`, async (context) => {
+    const { url } = await startProxy(context, "1s");
+    const body = textOf(size);
+    const slow = [1, 2, 3].map(() => trickle(`${url}/echo`, body, head, { chunked }));
+    await setTimeout(500);
+    assert.equal((await send(url)).status, 200);
+    for (const request of slow) assert.ok((await request.finish()).text === body.toString());
+  });
+
+test("slow clients do not count as overload", async (context) => {
+  const { url } = await startProxy(context, "1s");
+  const body = textOf(1000);
+  const slow = Array.from({ length: 600 }, (_, index) =>
+    trickle(`${url}/echo`, body, 10, { chunked: index % 2 === 0 }),
+  );
+  context.after(() => slow.forEach(({ abort }) => abort()));
+  await setTimeout(3000);
+  assert.equal((await send(url)).status, 200);
+});
+
+test("a spooled request waits in the queue, and keeps its client's address", async (context) => {
+  const { url, occupy } = await startProxy(context, "200ms", { DIRECT: "true" });
+  const request = { body: "spooled", chunked: true, headers: { "x-forwarded-for": "192.0.2.1" } };
+  assert.equal(JSON.parse((await send(url, request)).text)["x-forwarded-for"], "127.0.0.1");
+  await occupy();
+  assert.equal((await send(url, request)).status, 429);
+});
+
+test("a spooled request that its client abandons never reaches the API", async (context) => {
+  const { url, api } = await startProxy(context, "1s");
+  let requests = 0;
+  api.on("request", () => requests++);
+  const slow = [false, true].map((chunked) => trickle(`${url}/echo`, textOf(MiB), MiB / 2, { chunked }));
+  await setTimeout(500);
+  slow.forEach(({ abort }) => abort());
+  await setTimeout(500);
+  assert.equal(requests, 0);
+});
+
+test("the response to a spooled request arrives although the API has not read the body", async (context) => {
+  const { url } = await startProxy(context, "1s");
+  assert.equal((await send(`${url}/refuse`, { body: textOf(8 * MiB).toString() })).status, 401);
+});
+
+test("a body over 128 MiB is refused", async (context) => {
+  const { url } = await startProxy(context, "1s");
+  const { status, text } = await trickle(`${url}/echo`, Buffer.alloc(129 * MiB), 100_000).response;
+  assert.deepEqual([status, text], [413, "The request is larger than 128 MiB.\n"]);
+});
+
+test("uploads are streamed, and take only their share of the slots", async (context) => {
+  const uploads = { REQUESTS: "2", UPLOADS: "METH_PUT { path /echo /refuse }", UPLOAD_REQUESTS: "1" };
+  const { url, api } = await startProxy(context, "5s", uploads);
+  const body = Buffer.alloc(129 * MiB);
+  const upload = (path: string) => trickle(`${url}${path}`, body, 10, { method: "PUT" });
+  // One that the API refuses frees its slot while its client is still connected.
+  assert.equal((await upload("/refuse").response).status, 401);
+
+  const slow = [1, 2, 3].map(() => upload("/echo"));
+  context.after(() => slow.forEach(({ abort }) => abort()));
+  const [{ headers }] = await once(api, "request", { signal: AbortSignal.timeout(4000) });
+  assert.equal(headers["x-streamed-upload"], "true");
+  assert.equal((await send(url)).status, 200);
 });
 
 /** The command of a pod with internal TLS. Any file can stand in for the certificate that it watches. */

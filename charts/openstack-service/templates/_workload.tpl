@@ -83,6 +83,10 @@ env:
   {{- if .pod.proxy.certificate }}
   - { name: TLS, value: "ssl crt /etc/certificate/tls.crt" }
   {{- end }}
+  {{- with .pod.proxy.uploads }}
+  - { name: UPLOADS, value: {{ .condition | quote }} }
+  - { name: UPLOAD_REQUESTS, value: {{ .requests | quote }} }
+  {{- end }}
 ports:
   - name: {{ include "service.port" .pod }}
     containerPort: {{ .pod.port }}
@@ -92,7 +96,8 @@ lifecycle:
   preStop:
     exec:
       # SIGUSR1 is haproxy's soft stop: https://docs.haproxy.org/3.0/management.html#4
-      command: [sh, -c, "sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done"]
+      # It also closes the sockets that a request passes once its body is complete, so it must wait for the clients.
+      command: [sh, -c, "sh /programs/no-clients.sh {{ .pod.port }}; kill -USR1 1; while kill -0 1; do sleep 1; done"]
 volumeMounts:
   - { name: tmp, mountPath: /tmp }
   - { name: programs, mountPath: /programs, readOnly: true }
@@ -101,7 +106,7 @@ volumeMounts:
   {{- end }}
 resources:
   requests: { cpu: 5m, memory: 16Mi }
-  limits: { memory: 128Mi }
+  limits: { memory: 256Mi }
 securityContext:
   allowPrivilegeEscalation: false
   capabilities:

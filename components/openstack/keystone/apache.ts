@@ -1,4 +1,4 @@
-import { portBehindProxy } from "../../service/program";
+import { portBehindProxy, programText } from "../../service/program";
 import type { IdentityProvider, IdentityProviders } from "./identity-providers";
 
 /*
@@ -19,12 +19,13 @@ const tokenPath = (name: string) => `/v3/OS-FEDERATION/identity_providers/${name
 /** What the provider must know as a redirect URI of the client. */
 export const redirectPath = (name: string) => `${browserPath(name)}/redirect`;
 
-/** Further lines for programs/proxy.cfg, whose last section is the API's. */
-export function proxyRules(names: string[]): string {
+/** scripts/proxy.cfg with routes to Apache. They come last, so that Apache also gets only complete requests. */
+export function proxyConfiguration(names: string[]): string {
   const paths = (name: string) => `${tokenPath(name)} ${browserPath(name)}/websso ${redirectPath(name)}`;
-  return `  # Keystone believes what Apache tells it in such headers. To Keystone, - and _ in them are the same.
+  const forgedClaims = `  # Keystone believes what Apache tells it in such headers. To Keystone, - and _ in them are the same.
   http-request del-header oidc -m beg
-${names.map((name) => `  use_backend provider-${name} if { path ${paths(name)} }`).join("\n")}
+`;
+  return `${programText("proxy.cfg").replace(/^(?= {2}use_backend )/m, forgedClaims)}${names.map((name) => `  use_backend provider-${name} if { path ${paths(name)} }`).join("\n")}
 ${names.map((name, index) => `\nbackend provider-${name}\n  server apache 127.0.0.1:${portOf(index)}\n`).join("")}`;
 }
 

@@ -3,7 +3,7 @@ import { type Checked, type Config, config as options } from "../../../releases/
 import { skylinePages } from "../../../releases/services";
 import { caBundleFile } from "../../service/ca-bundle";
 import { objectStorageOrigin } from "../../service/ceph-settings";
-import type { Pod, ServiceDescription } from "../../service/description";
+import { browserUploads, type Pod, type ServiceDescription } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { environment, portBehindProxy, PROGRAMS, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
@@ -111,6 +111,8 @@ export function skyline({
         ],
         port: files.port,
         health: "/healthcheck",
+        // nginx streams them to the proxy of another workload, which decides.
+        uploads: browserUploads,
         databases: [],
         stateless: true,
         files: ["nginx.conf"],

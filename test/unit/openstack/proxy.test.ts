@@ -20,6 +20,7 @@ test("requests wait in a proxy on the port of the service, as many as there are 
     "advisories.py",
     "no-clients.sh",
     "proxy.cfg",
+    "proxy.lua",
     "ossa_2026_050.py",
     "ossa_2026_052.py",
   ]);
