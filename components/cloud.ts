@@ -18,7 +18,7 @@ import { createMonitoring } from "./install/monitoring";
 import { after, createFoundation } from "./install/namespaces";
 import { installOperators } from "./install/operators";
 import { placePods } from "./install/place-pods";
-import { installCache, installDatabase, installQueue } from "./install/servers";
+import { installCache, installDatabase, installQueue, installTokenCache } from "./install/servers";
 import { installServices } from "./install/services";
 import {
   type Cluster,
@@ -79,16 +79,17 @@ export class Cloud extends pulumi.ComponentResource {
     const database = installDatabase(spec, operators, foundation);
     const queue = installQueue(spec, operators, foundation);
     const cache = installCache(spec, operators, foundation);
+    const tokenCache = installTokenCache(spec, operators, foundation);
     const backups = createBackups(
       spec,
-      { database, cache, hasData: mayHaveData(checked) },
+      { database, cache, tokenCache, hasData: mayHaveData(checked) },
       after(foundation),
     );
     const gateway = createGateway(settings, operators, after(foundation));
     const ceph = checkCeph(spec, after(foundation));
     const services = installServices(
       spec,
-      { database, queue, cache, backups, gateway, internalTls, ceph },
+      { database, queue, cache, tokenCache, backups, gateway, internalTls, ceph },
       foundation,
     );
     registerObjectStorage(spec, { services, backups, internalTls }, after(foundation));

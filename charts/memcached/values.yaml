@@ -14,7 +14,9 @@ priorityClassName: ""
 proxyImage: ""
 # Admits no client by itself: each brings its own NetworkPolicy. Otherwise all pods of the namespace are admitted.
 restricted: false
+# Secret whose key `password` clients must log in with, as the user `client`. Empty for no authentication.
+passwordSecret: ""
 # TLS from node to node, for clients that speak none: `proxyImage` is HAProxy, `certificate` the servers' Secret of type
 # kubernetes.io/tls, and `trust` a Secret whose ca.crt vouches for it. Clients go to a port of the Service `<release>-proxy`
-# for each server, from 11211 on.
+# for each server, from 11211 on. Without `proxyImage`, clients speak TLS themselves.
 tls: {}

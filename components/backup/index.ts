@@ -8,7 +8,7 @@ import { filledSecret } from "../service/filled-secret";
 import { withProgramFolders } from "../service/program-folders";
 import { jobsRestoreOf, type Restore, restoreOf } from "./restore";
 import { type BackupTarget, encryptionKeyOf } from "./target";
-import { backupValues } from "./values";
+import { backupValues, cachesOf } from "./values";
 
 export interface BackupsArgs {
   namespace: string;
@@ -20,6 +20,8 @@ export interface BackupsArgs {
   database: Database;
   /** Forgets what it knows of the data that was there. */
   cache: Cache;
+  /** The cache of Keystone and Horizon, which a restore also flushes. Default: they use `cache`. */
+  tokenCache?: Cache;
   /** Name of the cloud, which takes back no other's data. */
   cloud: string;
   /** The OpenStack release that each service's tables are of. Before one changes, everything is saved. */
@@ -77,7 +79,7 @@ export class Backups extends pulumi.ComponentResource {
         secretVersions: { [reader.secretName]: reader.version },
         postRender: (objects) => [
           ...objects,
-          ...cachePolicies(args.cache, "backup", ["restore", "direct-restore"]),
+          ...cachesOf(args).flatMap((cache) => cachePolicies(cache, "backup", ["restore", "direct-restore"])),
         ],
       },
       { parent: this, dependsOn: [...reader.ready, ...key] },

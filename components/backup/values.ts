@@ -1,3 +1,5 @@
+import type { Cache } from "../infrastructure";
+import { cacheLogin } from "../service/cache-access";
 import { withMemoryLimit } from "../infrastructure/resources";
 import { keysPod } from "../service/keys";
 import { isRecent, PROGRAMS, programs, programText, pythonCommand } from "../service/program";
@@ -57,7 +59,7 @@ export function backupValues(args: BackupsArgs, database: DatabaseAccess): Servi
   const pods = [...Object.values(workloads), ...Object.values(jobs), ...Object.values(cronJobs)];
   const programs = pods.flatMap(({ volumes }) => volumes?.programs?.files ?? []);
   const { claims = {}, egress = [] } = targetAccess(target);
-  const cachePorts = new Set(args.cache.servers.map((server) => Number(server.split(":")[1])));
+  const cachePorts = new Set(cacheServers(args).map((server) => Number(server.split(":")[1])));
   return values.parse({
     service: "backup",
     image: images.openstack,
@@ -177,17 +179,25 @@ const safeguardsOf = ({ releases }: BackupsArgs): string[] =>
     .map((service) => `${service}-safeguard.sql`)
     .filter(hasScript);
 
+export const cachesOf = ({ cache, tokenCache }: BackupsArgs): Cache[] =>
+  tokenCache ? [cache, tokenCache] : [cache];
+
+const cacheServers = (args: BackupsArgs): string[] => cachesOf(args).flatMap(({ servers }) => servers);
+
 function restoreJob(args: BackupsArgs, database: DatabaseAccess, restore: Restore): PodValues {
   const { mariadb, openstack } = args.images;
   const { point, services = [] } = restore;
   const name = restoreName(restore);
   const state = "restore-state.sh";
   const fetch = pythonCommand("restore_points.py", "fetch", point, work.path, ...services);
-  const reachCache = pythonCommand("restore_points.py", "reach", ...args.cache.servers);
+  const reachCache = pythonCommand("restore_points.py", "reach", ...cacheServers(args));
   const load = bashCommand("restore-databases.sh", `--host=${database.host}`, work.path, name, ...services);
-  const keysAndCache = pythonCommand("restore_points.py", "finish", work.path, ...args.cache.servers);
+  const keysAndCache = pythonCommand("restore_points.py", "finish", work.path, ...cacheServers(args));
+  const login = args.tokenCache?.login && cacheLogin(args.tokenCache.login);
+  const common = pod(args, database.root, [state, ...restoreScripts, ...safeguardsOf(args)], login?.env);
   return {
-    ...pod(args, database.root, [state, ...restoreScripts, ...safeguardsOf(args)]),
+    ...common,
+    volumes: { ...common.volumes, ...login?.volumes },
     // In the order of their names.
     init: {
       "0-check": { image: mariadb, command: bashCommand(state, "check", database.host, name, finishedFile) },

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { images } from "../../releases/images";
 import type { Spec } from "../../settings/footprints";
 import { hasLog } from "../backup/target";
@@ -35,32 +36,54 @@ export function installQueue(
   return new Queue("queue", args, after(foundation, rabbitmq, certificate?.ready));
 }
 
-export function installCache(
+export function installCache(spec: Spec, operators: Operators, foundation: Foundation): Cache {
+  const { args, opts } = cacheArgs("cache", spec, operators, foundation);
+  const proxyImage = images(spec.settings.imageRegistry).haproxy;
+  return new Cache("cache", { ...args, proxyImage, tls: args.tls && { ...args.tls, proxyImage } }, opts);
+}
+
+/**
+ * The cache of Keystone and Horizon, whose entries are tokens and pickled objects. It has a password, because no
+ * NetworkPolicy keeps out the processes of a pod's own node.
+ */
+export function installTokenCache(
+  spec: Spec,
+  operators: Operators,
+  foundation: Foundation,
+): Cache | undefined {
+  if (!spec.settings.services.includes("keystone")) return undefined;
+  const { args, opts } = cacheArgs("token-cache", spec, operators, foundation);
+  const memory = Math.max(64, Math.ceil(args.memory / 4));
+  // Any other patch may select objects that only the shared cache has, or open it to further clients.
+  const patches = args.patches?.filter(({ target }) => isDeepStrictEqual(target, { kind: "StatefulSet" }));
+  return new Cache("token-cache", { ...args, memory, patches, password: true }, opts);
+}
+
+/** The arguments and options that both caches have in common. */
+function cacheArgs(
+  name: string,
   { settings, footprint }: Spec,
   { internalTls }: Operators,
   foundation: Foundation,
-): Cache {
+) {
   const { replicas = footprint.cache.replicas, memory = footprint.cache.memory, patches } = settings.cache;
-  const { memcached, haproxy } = images(settings.imageRegistry);
   // Valid for five years: the pods are replaced long before that.
-  const certificate = internalTls?.certificate("cache-tls", "openstack", ["cache"], 5);
+  const certificate = internalTls?.certificate(`${name}-tls`, "openstack", [name], 5);
   const args = {
     namespace: "openstack",
     priorityClassName,
-    image: memcached,
+    image: images(settings.imageRegistry).memcached,
     replicas,
     memory,
     patches,
-    proxyImage: haproxy,
     restricted: true,
     tls: internalTls && {
-      proxyImage: haproxy,
       certificate: certificate!.secret,
       trust: internalTls.trust,
       issuer: typeof settings.internalTls === "object" ? settings.internalTls.issuer : undefined,
     },
   };
-  return new Cache("cache", args, after(foundation, certificate?.ready, ...(internalTls?.ready ?? [])));
+  return { args, opts: after(foundation, certificate?.ready, ...(internalTls?.ready ?? [])) };
 }
 
 type ServerArgs = Pick<

@@ -23,6 +23,8 @@ export interface Infrastructure {
   database: Database;
   queue: Queue;
   cache: Cache;
+  /** For Keystone and Horizon. */
+  tokenCache?: Cache;
   backups?: Backups;
   /** The CA for TLS between the services. Default: they do not use TLS. */
   internalTls?: InternalAuthority;
@@ -65,16 +67,19 @@ export function installServices(
   return services;
 }
 
+const tokenCacheClients: ServiceName[] = ["keystone", "horizon"];
+
 function commonArgs<Name extends ServiceName>(
   name: Name,
   { settings, footprint }: Spec,
-  { gateway, ceph, ...infrastructure }: Infrastructure,
+  { gateway, ceph, tokenCache, ...infrastructure }: Infrastructure,
 ): openstack.OpenStackServiceArgs<Config<Name>> {
   const { replicas = footprint.service, config, policies, unchecked, resources, patches } = settings[name];
   const [main, ...others] = exposures(name, settings, gateway?.reference);
   const usesCeph = usedPools({ settings, footprint }).some(({ service }) => service === name);
   return {
     ...infrastructure,
+    ...(tokenCache && tokenCacheClients.includes(name) && { cache: tokenCache }),
     ...(ceph && usesCeph && { uses: [ceph] }),
     ...(main?.[1] ?? { publicUrl: "" }),
     exposed: Object.fromEntries(others),

@@ -140,6 +140,7 @@ export class OpenStackService extends pulumi.ComponentResource {
   readonly policies: Policies;
   /** What monitoring reads from its databases. */
   readonly metrics?: DatabaseMetrics;
+  readonly cache: Cache;
   private rendered: KubeObject[] | undefined;
   private readonly own = new Map<string, Credentials>();
 
@@ -158,6 +159,7 @@ export class OpenStackService extends pulumi.ComponentResource {
     const hasOwnFile = readsAnother({ service: description.name, config: args.config });
     this.policies = { ...(hasOwnFile ? {} : description.policies), ...args.policies };
     this.metrics = description.metrics;
+    this.cache = args.cache;
     this.release = args.release;
     this.image = args.image;
     this.publicUrl = args.publicUrl;
@@ -168,7 +170,7 @@ export class OpenStackService extends pulumi.ComponentResource {
     const checkObjects = objectsCheck(description, args, this, checkGiven(description, args, this));
     const accounts = this.createAccounts(description, args);
     const secrets = this.createSecrets(description, args);
-    const reads = Object.entries(args.reads ?? {});
+    const reads = Object.entries({ ...args.reads, ...args.cache.secrets });
     const values = serviceValues(
       description,
       surroundings(description, { ...args, policies: this.policies }, accounts),

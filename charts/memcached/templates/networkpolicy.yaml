@@ -1,4 +1,4 @@
-# memcached knows no accounts: who reaches it reads everything. Only pods of its own namespace may, and it calls no one.
+# Without a password, who reaches memcached reads everything. Only pods of its own namespace may, and it calls no one.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -44,7 +44,18 @@ spec:
         - name: memcached
           image: {{ .Values.image }}
           imagePullPolicy: IfNotPresent
+          {{- if .Values.passwordSecret }}
+          command:
+            - sh
+            - -ec
+            - echo "client:$PASSWORD" >/run/memcached/users; exec memcached --auth-file=/run/memcached/users "$@"
+            - memcached
+          env:
+            - name: PASSWORD
+              valueFrom: { secretKeyRef: { name: {{ .Values.passwordSecret }}, key: password } }
+          {{- else }}
           command: [memcached]
+          {{- end }}
           args:
             - --memory-limit={{ .Values.memory }}
             - --conn-limit={{ .Values.connections }}
@@ -81,10 +92,21 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
-          {{- with .Values.tls.certificate }}
+          {{- if or .Values.tls.certificate .Values.passwordSecret }}
           volumeMounts:
+            {{- if .Values.tls.certificate }}
             - { name: certificate, mountPath: /etc/certificate, readOnly: true }
+            {{- end }}
+            {{- if .Values.passwordSecret }}
+            - { name: users, mountPath: /run/memcached }
+            {{- end }}
       volumes:
+        {{- with .Values.tls.certificate }}
         - name: certificate
           secret: { secretName: {{ . }}, defaultMode: 0440 }
+        {{- end }}
+        {{- if .Values.passwordSecret }}
+        - name: users
+          emptyDir: { medium: Memory, sizeLimit: 1Mi }
+        {{- end }}
           {{- end }}

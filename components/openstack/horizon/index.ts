@@ -1,12 +1,14 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config } from "../../../releases/catalogue/types";
 import { horizonPlugins } from "../../../releases/services";
+import type { Cache } from "../../infrastructure";
+import { cacheLogin } from "../../service/cache-access";
 import { objectStorageOrigin } from "../../service/ceph-settings";
 import { renderPolicies } from "../../service/configuration";
-import { type ServiceDescription, wsgi } from "../../service/description";
+import { browserUploads, type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { authorityFile } from "../../service/internal-tls";
-import { environment, pythonCommand } from "../../service/program";
+import { environment, programs, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { portsOf } from "../../service/service-url";
 import { objectStorageEgress } from "../../service/storage";
@@ -149,17 +151,25 @@ export function horizon({
 > & {
   internalTls?: object;
   release?: string;
-  cache: { servers: string[] };
+  cache: Pick<Cache, "servers" | "login">;
   keystone: Pick<IdentityService, "internalUrl" | "publicUrl">;
   services: ShownService[];
 }) {
   const { hostname, protocol } = new URL(publicUrl);
   const secure = protocol === "https:";
   const plugins = services.flatMap(({ service = "" }) => horizonPlugins[service] ?? []);
+  const login = cache.login && cacheLogin(cache.login);
   const dashboard = wsgi(
-    "openstack_dashboard.wsgi:application=",
+    "horizon_wsgi:load",
     // Most of the time it waits for the answers of others, of which a page in a browser asks several at once.
-    { port: endpoints.dashboard.port, threads: 4, health: "/auth/login/", healthHost: hostname },
+    // Uploads may take half of the threads.
+    {
+      port: endpoints.dashboard.port,
+      threads: 8,
+      uploads: browserUploads,
+      health: "/auth/login/",
+      healthHost: hostname,
+    },
     [
       `--static-map=/static=${files}`,
       // A browser on a slow line takes its files without a thread of the dashboard's.
@@ -190,9 +200,17 @@ export function horizon({
           { name: "PYTHONPATH", value: "/programs" },
           { name: "OS_SETTINGS__SECRET_KEY", secret: "horizon-secret-key", key: "password" },
           ...(plugins.length > 0 ? [{ name: "LOCAL_PLUGINS", value: plugins.join(" ") }] : []),
+          ...(login?.env ?? []),
         ],
         volumes: {
-          programs: { path: "/programs", files: ["local.py", "horizon_compress.py", "horizon_login.py"] },
+          programs: programs(
+            "local.py",
+            "horizon_compress.py",
+            "horizon_login.py",
+            "horizon_cache.py",
+            "horizon_wsgi.py",
+          ),
+          ...login?.volumes,
           uploads: uploadVolume(maxUploadSize),
         },
       },
@@ -216,7 +234,7 @@ export function horizon({
           // Sessions hold a token and its catalogue, too much for a cookie. Whoever loses a server logs in again.
           CACHES: {
             default: {
-              BACKEND: "django.core.cache.backends.memcached.PyMemcacheCache",
+              BACKEND: "horizon_cache.TokenCache",
               LOCATION: cache.servers,
               OPTIONS: {
                 ...{ ignore_exc: true, connect_timeout: 2, timeout: 2 },
@@ -236,6 +254,12 @@ export function horizon({
           // People may be in any domain. Who names none is in the default one.
           OPENSTACK_KEYSTONE_MULTIDOMAIN_SUPPORT: true,
           AUTHENTICATION_URLS: ["horizon_login", "openstack_auth.urls"],
+          OPENSTACK_KEYSTONE_MFA_TOTP_ENABLED: true,
+          AUTHENTICATION_PLUGINS: [
+            "openstack_auth.plugin.totp.TotpPlugin",
+            "openstack_auth.plugin.password.PasswordPlugin",
+            "openstack_auth.plugin.token.TokenPlugin",
+          ],
           // An empty string hides the console tab and its links.
           CONSOLE_TYPE: consoles ? "VNC" : "",
           OPENSTACK_CINDER_FEATURES: { enable_backup: volumeBackups },

@@ -3,9 +3,9 @@ import { UserError } from "../../../lib/error";
 import { objectName } from "../../chart/name-settings";
 import type { Configuration } from "../../service/configuration";
 import type { ServiceDescription, Workload } from "../../service/description";
-import { environment, noClients, PROGRAMS, programText, pythonCommand } from "../../service/program";
+import { environment, noClients, PROGRAMS, pythonCommand } from "../../service/program";
 import { administrator } from "../../service/registration";
-import { apacheConfiguration, folders, proxyRules } from "./apache";
+import { apacheConfiguration, folders, proxyConfiguration } from "./apache";
 import { domainName } from "./ldap-domains";
 
 /*
@@ -164,8 +164,9 @@ const registration = "identity-providers.json";
 /** Parts of Keystone's description. */
 interface Parts extends Pick<ServiceDescription, "secrets" | "programs" | "afterwards" | "egress"> {
   sidecars?: Workload["sidecars"];
+  /** Additional ones for [auth]. */
+  methods?: string[];
   config?: {
-    auth: { methods: string[] };
     federation: { trusted_dashboard: string[]; sso_callback_template: string };
   };
 }
@@ -207,16 +208,13 @@ export function federation(
     ...parts,
     programs: {
       ...parts.programs,
-      "proxy.cfg": `${programText("proxy.cfg")}${proxyRules(names)}`,
+      "proxy.cfg": proxyConfiguration(names),
       "apache.cfg": apacheConfiguration(identityProviders, publicUrl, port),
     },
     sidecars: { apache: apache(identityProviders, apacheImage, port) },
     egress: [...new Set(Object.values(identityProviders).map(({ issuer }) => portOf(issuer)))],
+    methods: [protocol],
     config: {
-      // Keystone's own, and this one.
-      auth: {
-        methods: ["external", "password", "token", "oauth1", "mapped", "application_credential", protocol],
-      },
       federation: {
         trusted_dashboard: dashboards.map((url) => `${url}/auth/websso/`),
         sso_callback_template: `${environment}/etc/keystone/sso_callback_template.html`,

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Checked, type Config, config as options } from "../../../releases/catalogue/types";
 import { images } from "../../../releases/images";
+import type { Cache } from "../../infrastructure";
 import { objectStorageUser } from "../../service/ceph-settings";
 import { type Pod, type ServiceDescription, type Workload, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
@@ -14,6 +15,7 @@ import { endpoints } from "./definition";
 import { federation, type IdentityProviders } from "./identity-providers";
 import { domainAccess, domainFiles, domainOptions, type LdapDomains, ldapPorts } from "./ldap-domains";
 import type { KeystoneSpec } from "./settings";
+import { withCacheLogin } from "./token-cache";
 
 /** Keystone has no other service before it. `Given` is inferred: the configuration as it is written. */
 export interface KeystoneArgs<Given = {}> extends Omit<
@@ -127,6 +129,22 @@ function passwordHashes(config: Config<"keystone"> = {}): {
   };
 }
 
+/**
+ * Keystone's defaults, and TOTP: Keystone silently drops a method that is not listed here from a user's MFA rules. Tokens
+ * store methods by their position, so new ones go last.
+ */
+const authMethods = (federated: string[] = [], release = ""): string[] => [
+  "external",
+  "password",
+  "token",
+  "oauth1",
+  "mapped",
+  "application_credential",
+  ...federated,
+  ...(release < "2026.2" ? [] : ["ec2credential"]),
+  "totp",
+];
+
 const apiPort = endpoints.api.port;
 
 /** What decides on Keystone's description. */
@@ -142,13 +160,13 @@ type Given = Pick<
   | "dashboards"
   | "proxyImage"
   | "apacheImage"
-> & { internalTls?: object; release?: string };
+> & { internalTls?: object; release?: string; cache?: Pick<Cache, "login"> };
 
 function apiWorkload(release = ""): Workload {
   const options = { port: apiPort, health: "/healthcheck", replicaReads: { keystone: "all" } } as const;
   return release < "2024.2"
     ? wsgi("keystone_api:application=", { ...options, volumes: { programs: programs("keystone_api.py") } })
-    : wsgi("keystone.server.wsgi:initialize_public_application", options);
+    : wsgi("keystone_totp:load", { ...options, volumes: { programs: programs("keystone_totp.py") } });
 }
 
 export function keystone({
@@ -162,6 +180,7 @@ export function keystone({
   internalTls,
   release,
   audit,
+  cache,
   ...further
 }: Given & { audit?: boolean }) {
   const keys = fernetKeys(config);
@@ -188,12 +207,12 @@ export function keystone({
     databases: { keystone: "database" },
     caching: true,
     workloads: {
-      api: {
+      api: withCacheLogin(cache?.login, {
         ...api,
         ...ldap,
         volumes: { ...api.volumes, ...fernetVolume, ...credentialVolume, ...volumes },
         sidecars: providers.sidecars,
-      },
+      }),
     },
     overlays: domainFiles(domains),
     egress: [...ldapPorts(domains), ...(providers.egress ?? [])],
@@ -219,7 +238,7 @@ export function keystone({
     jobs: {
       "fernet-setup": keysPod("setup", fernet.secret, `${keys}`),
       "credential-setup": keysPod("setup", credential.secret, credential.keys),
-      bootstrap: {
+      bootstrap: withCacheLogin(cache?.login, {
         command: pythonCommand("bootstrap.py", JSON.stringify(userOptions), ...Object.keys(domains)),
         dependsOn: ["Job/db-sync", "Job/fernet-setup", "Job/credential-setup"],
         env: [
@@ -230,28 +249,28 @@ export function keystone({
           { name: "OS_BOOTSTRAP_PUBLIC_URL", value: `${publicUrl}/v3` },
         ],
         volumes: { ...fernetVolume, ...credentialVolume },
-      },
+      }),
     },
     afterwards,
     cronJobs: {
       // Those that have expired, or were deleted.
-      "trust-flush": {
+      "trust-flush": withCacheLogin(cache?.login, {
         schedule: "20 3 * * *",
         command: [keystoneManage, "trust_flush"],
         // Without any of them, Keystone's programs give up at their start.
         volumes: { ...fernetVolume, ...credentialVolume },
-      },
+      }),
       "fernet-rotate": {
         schedule: fernet.schedule,
         ...keysPod("rotate", fernet.secret, `${keys}`),
       },
-      "credential-rotate": {
+      "credential-rotate": withCacheLogin(cache?.login, {
         schedule: credential.schedule,
         // What the key that goes has encrypted is encrypted anew before; where that fails, nothing rotates.
         init: { migrate: { command: [keystoneManage, "credential_migrate"] } },
         ...keysPod("rotate", credential.secret, credential.keys),
         volumes: { ...fernetVolume, ...credentialVolume },
-      },
+      }),
     },
     config: options("keystone", {
       "keystone.conf": {
@@ -272,6 +291,9 @@ export function keystone({
         // Python collects them.
         database: { max_overflow: 4 },
         identity: { ...passwordHashes(config), ...domainOptions(domains) },
+        auth: { methods: authMethods(providers.methods, release) },
+        // Short, because anybody who knows a user's name can lock that user out. See `userOptions` for the exemptions.
+        security_compliance: { lockout_failure_attempts: 10, lockout_duration: 300 },
         ...providers.config,
         token: { provider: "fernet" },
         fernet_tokens: {

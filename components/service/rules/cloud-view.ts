@@ -10,6 +10,8 @@ export interface CloudView {
   database: { host: string; maxConnections: number };
   queue: { host: string; port: number };
   cache: { servers: string[]; nodeServers?: string[] };
+  /** Keystone's. Default: `cache`. */
+  tokenCache?: CloudView["cache"];
   keystone?: { internalUrl: string; publicUrl: string };
   /** Those that are deployed. */
   services: ServiceView[];

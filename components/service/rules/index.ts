@@ -21,5 +21,6 @@ export function checkServices({ services, ...cloud }: Services): void {
   const views = services.flatMap(({ service, release, objects }) =>
     objects ? [viewService(service, release, objects)] : [],
   );
-  if (views.length === services.length) checkRules({ ...cloud, services: views });
+  const tokenCache = services.find(({ service }) => service === "keystone")?.cache;
+  if (views.length === services.length) checkRules({ ...cloud, tokenCache, services: views });
 }

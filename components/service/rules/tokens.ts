@@ -85,20 +85,32 @@ const same = (a: string[], b: string[]) => a.length === b.length && a.every((ite
 export const sameCache: Rule = {
   name: "all services use the same cache",
   broken: (cloud) => {
-    const all = cloud.cache.servers.join(",");
-    const message = `must be ${all}, in this order`;
-    // Host-network pods list the same memcached pods through the proxy on their node.
-    const lists = [all, cloud.cache.nodeServers?.join(",")];
-    const isAll = (reading: Reading) => lists.includes(itemsOf(reading).join(","));
+    const { cache, tokenCache = cache } = cloud;
     return [
       ...forServices(cloud, (service) =>
         readings(service, "cache", "enabled").some(isOn)
-          ? expect(havingGroup(service, "cache"), ["cache", "memcache_servers"], isAll, { message })
+          ? expectCache(
+              havingGroup(service, "cache"),
+              ["cache", "memcache_servers"],
+              service.name === "keystone" ? tokenCache : cache,
+            )
           : [],
       ),
       ...tokenCheckers(cloud).flatMap((service) =>
-        expect(service, ["keystone_authtoken", "memcached_servers"], isAll, { message }),
+        expectCache(service, ["keystone_authtoken", "memcached_servers"], cache),
       ),
     ];
   },
 };
+
+function expectCache(
+  service: ServiceView,
+  option: [group: string, option: string],
+  { servers, nodeServers }: CloudView["cache"],
+): Broken[] {
+  const all = servers.join(",");
+  // Host-network pods list the same memcached pods through the proxy on their node.
+  const lists = [all, nodeServers?.join(",")];
+  const isAll = (reading: Reading) => lists.includes(itemsOf(reading).join(","));
+  return expect(service, option, isAll, { message: `must be ${all}, in this order` });
+}

@@ -31,7 +31,7 @@ const { command, init, env, volumes, health, healthHost } = workloads.dashboard!
 
 test("Horizon is served by uwsgi, its files as well, from where they are made before", () => {
   for (const argument of [
-    "--set=application=openstack_dashboard.wsgi:application=",
+    "--set=application=horizon_wsgi:load",
     "--static-map=/static=/var/lib/horizon/static",
   ])
     assert.ok(command.includes(argument), argument);
@@ -48,6 +48,9 @@ test("the settings of a cloud are found ahead of those in the image", () => {
       "local.py",
       "horizon_compress.py",
       "horizon_login.py",
+      "horizon_cache.py",
+      "cache_login.py",
+      "horizon_wsgi.py",
       "wsgi_loader.py",
       "auth_middleware.py",
       "advisories.py",

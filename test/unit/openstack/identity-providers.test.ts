@@ -53,7 +53,7 @@ test("each provider has a host of its own, whose cookies no other one takes", ()
 });
 
 test("Keystone knows the method and the dashboard, and reaches the providers and itself", () => {
-  assert.match(files["keystone.conf"]!, /^methods = .*,openid$/m);
+  assert.match(files["keystone.conf"]!, /^methods = .*,openid,totp$/m);
   assert.match(
     files["keystone.conf"]!,
     /^trusted_dashboard = https:\/\/dashboard\.cloud\.example\.org\/auth\/websso\/$/m,
