@@ -11,7 +11,7 @@ import type { Cache, Database } from "../infrastructure";
 /** Saves the databases of the services that the settings name; undefined where they name none. */
 export function createBackups(
   { settings, footprint }: Spec,
-  around: { database: Database; cache: Cache; hasData: Promise<boolean> },
+  around: { database: Database; cache: Cache; tokenCache?: Cache; hasData: Promise<boolean> },
   opts: pulumi.ComponentResourceOptions,
 ): Backups | undefined {
   const { services, backup } = settings;

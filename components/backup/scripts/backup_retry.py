@@ -14,6 +14,8 @@ import urllib.parse
 from collections.abc import Callable
 from typing import TypeVar
 
+from cache_login import log_in
+
 Result = TypeVar("Result")
 
 
@@ -40,7 +42,11 @@ def is_unreachable(error: Exception) -> bool:
 
 def memcached(address: str) -> socket.socket:
     host, port = address.rsplit(":", 1)
-    return retry(lambda: socket.create_connection((host, int(port)), timeout=30), f"memcached at {address}", is_unreachable)
+
+    def connect() -> socket.socket:
+        return log_in(socket.create_connection((host, int(port)), timeout=30), host)
+
+    return retry(connect, f"memcached at {address}", is_unreachable)
 
 
 def object_store(endpoint: str, request: Callable[[], Result]) -> Result:

@@ -188,6 +188,8 @@ export function glance({
       api: {
         ...(usesRbd ? rbdClient(server) : server),
         requests: (workers) => requestsPerWorker * workers,
+        uploads:
+          "METH_PUT { path_end /file /stage } { req.fhdr(Content-Type,1) -m beg application/octet-stream }",
         health: "/healthcheck",
         stateless: true,
         replicaReads: { glance: "all" },

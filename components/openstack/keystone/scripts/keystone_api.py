@@ -9,9 +9,10 @@ from typing import Any
 import flask
 from keystone import exception
 from keystone.common.context import REQUEST_CONTEXT_ENV
-from keystone.server import wsgi
 
-application = wsgi.initialize_public_application()
+import keystone_totp
+
+application = keystone_totp.load()
 
 # After the application, which loads the configuration that the API's modules read.
 from keystone.api._shared.EC2_S3_Resource import ResourceBase
