@@ -149,7 +149,7 @@ test("After a change of the issuer, the APIs work, and so does the cache once it
   const code = `import pymemcache
 print(pymemcache.Client(("cache-proxy.${namespace}.svc", 11211), timeout=5).version())`;
   await eventually("the cache responds", 90, () =>
-    kubectl("exec", "-n", namespace, "deployment/keystone-api", "-c", "api", "--", python, "-c", code),
+    kubectl("exec", "-n", namespace, "deployment/glance-api", "-c", "api", "--", python, "-c", code),
   );
   await eventually("every API has a trusted certificate", 300, async () => {
     const results = await query('probe_success{job="api"}');

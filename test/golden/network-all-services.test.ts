@@ -180,7 +180,7 @@ for (const [title, stack, overlay] of clouds)
     test("memcached and its proxies are closed to other namespaces, other nodes and the outside", () => {
       const otherNode: Pod = { ...named("cache"), hostNetwork: true };
       for (const from of [stranger, prometheus, otherNode, "outside"] as const)
-        for (const to of ["cache", "cache-proxy"]) assert.ok(!may(from, named(to), 11211), to);
+        for (const to of ["cache", "cache-proxy", "token-cache"]) assert.ok(!may(from, named(to), 11211), to);
     });
 
     test("Ironic's conductor reaches the database from any node; only the pods behind its address are open", () => {

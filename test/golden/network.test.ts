@@ -31,18 +31,26 @@ for (const stack of stacks) {
   ];
 
   test(`${stack}: only its users reach the cache`, () => {
-    for (const user of [
-      "keystone-api",
-      "glance-api",
-      "horizon-dashboard",
-      "nova-conductor",
-      "backup-direct-restore",
-    ])
+    for (const user of ["glance-api", "nova-conductor", "backup-direct-restore"])
       assert.ok(may(named(user), cache, 11211), user);
     const neighbor: Pod = { namespace: "openstack", labels: {} };
     for (const other of [neighbor, ...["heat-engine", "nova-novncproxy", "cinder-scheduler"].map(named)])
       for (const to of [cache, named("cache-proxy")])
         assert.ok(!may(other, to, 11211), JSON.stringify(other.labels));
+  });
+
+  test(`${stack}: only Keystone, Horizon and restores reach the token cache`, () => {
+    const clients = podsOf(objects)
+      .filter((pod) => may(peerOf(pod), named("token-cache"), 11211))
+      .map(({ labels }) => `${labels["app.kubernetes.io/name"]}-${labels["app.kubernetes.io/component"]}`);
+    assert.deepEqual(clients.sort(), [
+      "backup-direct-restore",
+      "horizon-dashboard",
+      "keystone-api",
+      "keystone-bootstrap",
+      "keystone-credential-rotate",
+      "keystone-trust-flush",
+    ]);
   });
 
   test(`${stack}: every pod of a service reaches Keystone and DNS`, () => {

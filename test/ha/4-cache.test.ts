@@ -13,7 +13,7 @@ async function hitsOf(pod: string): Promise<number> {
   const script = `
 import memcache, sys
 print(sum(int(stats["get_hits"]) for _, stats in memcache.Client(sys.argv[1:]).get_stats()))`;
-  return Number(await pythonIn("deployment/keystone-api", script, `${pod}.cache.${namespace}.svc:11211`));
+  return Number(await pythonIn("deployment/nova-api", script, `${pod}.cache.${namespace}.svc:11211`));
 }
 
 test("Services use a memcached pod again within a minute of its return", async () => {

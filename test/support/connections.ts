@@ -38,6 +38,8 @@ export function addressesOf(pod: RunsPods, objects: KubeObject[]): string[] {
     ...(variables.some(({ name, value }) => name === "OS_CACHE__ENABLED" && value === "false")
       ? ["memcache"]
       : []),
+    // Keystone's commands that load no backend get no password for its cache.
+    ...(variables.some(({ name }) => name === "TOKEN_CACHE") ? [] : ["memcache_servers = token-cache"]),
     // Only APIs load keystonemiddleware.
     ...(containers.some(({ ports }) => ports) ? [] : ["memcached_servers = "]),
   ];

@@ -59,34 +59,56 @@ const cookiesOf = (...responses: Response[]): Map<string, string> =>
 const cookieHeader = (cookies: Map<string, string>): string =>
   [...cookies].map(([name, value]) => `${name}=${value}`).join("; ");
 
-/** Calls the REST API that Horizon's pages use. */
-export async function horizonClient(url: string, { name, password }: User): Promise<Client> {
-  const page = `${url}/auth/login/`;
-  const form = await send(page, { headers: { accept: "text/html" } });
-  const fields = new URLSearchParams({
-    username: name,
-    password,
-    domain: "Default",
-    region: "default",
-    csrfmiddlewaretoken: cookiesOf(form).get("csrftoken")!,
-  });
-  const login = await send(page, {
-    headers: {
-      "content-type": "application/x-www-form-urlencoded",
-      cookie: cookieHeader(cookiesOf(form)),
-      referer: page,
-    },
-    body: `${fields}`,
-  });
-  assert.equal(login.status, 302, `${name} cannot log in to Horizon`);
-  const cookies = cookiesOf(form, login);
-  return clientOf(`${url}/api`, {
-    cookie: cookieHeader(cookies),
-    referer: page,
-    "x-csrftoken": cookies.get("csrftoken")!,
-    "x-requested-with": "XMLHttpRequest",
-  });
+interface HorizonLogin {
+  /** The response to the login form. */
+  response: Response;
+  /** Posts a further form in the same session. */
+  submit: (path: string, fields: Record<string, string>) => Promise<Response>;
+  /** The headers with which Horizon's pages call its REST API. */
+  headers: () => Record<string, string>;
 }
+
+/** Submits the login form, as a browser does. */
+export async function horizonLogin(url: string, { name, password }: User): Promise<HorizonLogin> {
+  const referer = `${url}/auth/login/`;
+  const responses = [await send(referer, { headers: { accept: "text/html" } })];
+  const cookie = () => cookieHeader(cookiesOf(...responses));
+  const csrfToken = () => cookiesOf(...responses).get("csrftoken")!;
+  const submit: HorizonLogin["submit"] = async (path, fields) => {
+    const response = await send(`${url}${path}`, {
+      headers: { "content-type": "application/x-www-form-urlencoded", cookie: cookie(), referer },
+      body: `${new URLSearchParams({ ...fields, csrfmiddlewaretoken: csrfToken() })}`,
+    });
+    responses.push(response);
+    return response;
+  };
+  return {
+    response: await submit("/auth/login/", {
+      username: name,
+      password,
+      domain: "Default",
+      region: "default",
+    }),
+    submit,
+    headers: () => ({
+      cookie: cookie(),
+      referer,
+      "x-csrftoken": csrfToken(),
+      "x-requested-with": "XMLHttpRequest",
+    }),
+  };
+}
+
+/** The headers of a user who is logged in to Horizon. */
+export async function horizonHeaders(url: string, user: User): Promise<Record<string, string>> {
+  const { response, headers } = await horizonLogin(url, user);
+  assert.equal(response.status, 302, `${user.name} cannot log in to Horizon`);
+  return headers();
+}
+
+/** Calls the REST API that Horizon's pages use. */
+export const horizonClient = async (url: string, user: User): Promise<Client> =>
+  clientOf(`${url}/api`, await horizonHeaders(url, user));
 
 /** Calls Skyline's own API. */
 export async function skylineClient(url: string, { name, password }: User): Promise<Client> {

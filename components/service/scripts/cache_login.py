@@ -15,6 +15,8 @@ def log_in(connection: socket.socket, host: str) -> socket.socket:
     service = host.partition(".")[2]
     if service != os.environ.get("TOKEN_CACHE"):
         return connection
+    # Otherwise the login would wait 40 ms for the acknowledgment of the TLS handshake.
+    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     if ca_file := os.environ.get("TOKEN_CACHE_CA"):
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.load_verify_locations(ca_file)

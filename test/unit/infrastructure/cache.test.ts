@@ -50,6 +50,26 @@ test("with a proxy but no TLS, only host-network clients use the proxy", async (
   assert.equal(charts[0]!.values.proxyImage, "haproxy:3.0");
 });
 
+test("with a password, clients connect to the servers, and speak TLS themselves", async () => {
+  const tls = { certificate: "tokens-tls", trust: "internal-client" };
+  const { charts } = await record((opts) => {
+    const { servers, login, secrets } = new Cache(
+      "tokens",
+      { ...args, replicas: 1, tls, password: true },
+      opts,
+    );
+    assert.deepEqual(servers, ["tokens-0.tokens.openstack.svc:11211"]);
+    assert.deepEqual(login, {
+      service: "tokens.openstack.svc",
+      secret: "tokens-login",
+      trust: "internal-client",
+    });
+    assert.deepEqual(Object.keys(secrets), ["tokens-login"]);
+    assert.throws(() => new Cache("shared", { ...args, tls }, opts), /has tls but no tls.proxyImage/);
+  });
+  assert.deepEqual(charts[0]!.values, { ...values, replicas: 1, tls, passwordSecret: "tokens-login" });
+});
+
 test("no server at all is refused", async () => {
   await record((opts) => {
     assert.throws(

@@ -59,6 +59,19 @@ test("who saves may read the databases, and who restores may write them", () => 
   assert.equal(valuesOf().jobs!.restore, undefined);
 });
 
+test("a restore flushes the token cache too, and only it gets the password", () => {
+  const login = { service: "tokens.openstack.svc", secret: "tokens-login", trust: "internal-client" };
+  const tokenCache = { servers: ["tokens-0.tokens.openstack.svc:11211"], login } as Cache;
+  const { before, restore } = valuesOf({ tokenCache, restore: { point: "latest" } }).jobs!;
+  assert.deepEqual(restore!.init!["3-keys"]!.command.slice(-2), ["cache-0:11211", ...tokenCache.servers]);
+  assert.ok(restore!.volumes!.programs!.files!.includes("cache_login.py"));
+  assert.equal(restore!.volumes!["token-cache"]!.secret, login.trust);
+  assert.deepEqual(
+    [restore, before].map((job) => JSON.stringify(job).includes(login.secret)),
+    [true, false],
+  );
+});
+
 test("an object store takes the place of the volume, with a key that its owner holds", () => {
   const { jobs, claims, egress } = valuesOf({ target: { type: "s3", ...bucket } });
   assert.deepEqual(claims, {});

@@ -155,3 +155,21 @@ test("domains of people in LDAP have a file each, complete in memory only, and t
   assert.deepEqual(jobs!.bootstrap!.command.slice(-2), ["corp", "partners"]);
   assert.deepEqual(egress!.slice(-3), [{ port: 636 }, { port: 3268 }, { port: 389 }]);
 });
+
+test("every release has TOTP after its default methods, and a short lockout", () => {
+  for (const [release, last] of [
+    ["2024.1", ["application_credential", "totp"]],
+    ["2026.2", ["ec2credential", "totp"]],
+  ] as const) {
+    const own = keystone({
+      namespace: "openstack",
+      region: "RegionOne",
+      publicUrl: "http://identity",
+      release,
+    });
+    const { auth, security_compliance } = own.config["keystone.conf"];
+    assert.deepEqual(auth.methods.slice(-2), last);
+    assert.deepEqual(security_compliance, { lockout_failure_attempts: 10, lockout_duration: 300 });
+    assert.ok(own.workloads.api.volumes.programs!.files!.includes("keystone_totp.py"), release);
+  }
+});

@@ -52,6 +52,13 @@ test("a program whose file says its port is told the other one, and asked whethe
   ]);
 });
 
+test("uploads get half of the slots", () => {
+  const storage = { size: "1Gi", accessMode: "ReadWriteOnce" } as const;
+  const own = glance({ storage, region: "RegionOne", publicUrl: "http://images", workers });
+  const { proxy } = serviceValues(own, around({ proxyImage, workers })).workloads.api!;
+  assert.deepEqual([proxy!.requests, proxy!.uploads!.requests], [128, 64]);
+});
+
 test("a program that says no number of requests has no proxy", () => {
   const { proxy } = serviceValues(description(), around({ proxyImage })).workloads.api!;
   assert.equal(proxy, undefined);
