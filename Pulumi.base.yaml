@@ -3,6 +3,6 @@ config:
   genestack:footprint: base
   genestack:release: "2026.1"
   genestack:domain: cloud.example.org
-  genestack:internalTls: true
+  genestack:internalTls: "true"
   genestack:monitoring:
     enabled: true
