@@ -3,9 +3,8 @@
 from typing import Any
 
 import pymemcache
-from django.core.cache.backends.memcached import PyMemcacheCache
-
 from cache_login import log_in
+from django.core.cache.backends.memcached import PyMemcacheCache
 
 
 class Client(pymemcache.Client):

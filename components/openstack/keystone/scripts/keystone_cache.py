@@ -6,9 +6,8 @@ The option [cache] proxies names a class of this module, so that the API and eve
 import socket
 
 import memcache
-from dogpile.cache.proxy import ProxyBackend
-
 from cache_login import log_in
+from dogpile.cache.proxy import ProxyBackend
 
 get_socket = memcache._Host._get_socket
 
