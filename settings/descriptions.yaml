@@ -432,7 +432,7 @@ queue.storage.size:
   example: 40Gi
 
 cache:
-  description: memcached.
+  description: memcached. The token cache of Keystone and Horizon has as many pods, and a quarter of the memory.
 cache.replicas:
   description: Number of pods.
   footprint: cache.replicas
