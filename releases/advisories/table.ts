@@ -91,6 +91,7 @@ export const advisories: Advisory[] = [
     id: "OSSA-2026-013",
     service: "ironic",
     affected: ">=23.0.4 <29.0.6, >=30.0.0 <32.0.2, >=33.0.0 <35.0.2",
+    wrapper: "ossa_2026_013.py",
   },
   {
     id: "OSSA-2026-015",
@@ -110,6 +111,7 @@ export const advisories: Advisory[] = [
     id: "OSSA-2026-018",
     service: "ironic",
     affected: ">=17.0.0 <26.1.7, >=27.0.0 <29.0.6, >=30.0.0 <32.0.2, >=33.0.0 <35.0.2",
+    wrapper: "ossa_2026_018.py",
   },
   {
     id: "OSSA-2026-019",
@@ -132,6 +134,7 @@ export const advisories: Advisory[] = [
     id: "OSSA-2026-023",
     service: "ironic",
     affected: ">=17.0.0 <29.0.6, >=30.0.0 <32.0.2, >=33.0.0 <35.0.2, >=36.0.0 <37.0.1",
+    wrapper: "ossa_2026_023.py",
   },
   {
     id: "OSSA-2026-025",

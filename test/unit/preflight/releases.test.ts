@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { releaseWarnings } from "../../../components/preflight/releases";
 import { cloudSettings } from "../../../settings/read";
+import { serviceNames } from "../../../settings/schema";
 
 const warnings = (given: object, today = "2026-12-01") =>
   releaseWarnings(
@@ -26,15 +27,15 @@ const open = (given: object): string[] =>
     .filter((warning) => warning.includes("advisories are open"))
     .flatMap((warning) => warning.split("\n  ").slice(1, -1));
 
-test("No advisory is open in the default services of a release that this project builds", () => {
+test("By default, no advisory is open in any service of a release that this project builds", () => {
   for (const release of [undefined, "2025.1", "2026.1"])
-    assert.deepEqual(open({ services: undefined, release }), []);
+    assert.deepEqual(open({ services: serviceNames, release }), []);
 });
 
-test("An advisory without a fix is named only for the releases whose package it affects", () => {
-  const services = ["keystone", "glance", "neutron", "ironic"];
-  assert.deepEqual(open({ services }), ["ironic: OSSA-2026-013, OSSA-2026-018, OSSA-2026-023"]);
-  assert.deepEqual(open({ services, ironic: { release: "2025.1" } }), []);
+test("An advisory without a wrapper is named only for the releases whose package it affects", () => {
+  const services = ["keystone", "neutron"];
+  assert.deepEqual(open({ services, release: "2024.2" }), ["neutron: OSSA-2026-021"]);
+  for (const release of ["2024.1", "2025.1"]) assert.deepEqual(open({ services, release }), []);
 });
 
 test("A setting that exposes an advisory gets it named, in a maintained release too", () => {

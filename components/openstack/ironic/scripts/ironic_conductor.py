@@ -7,6 +7,7 @@ never stops, and is killed at the end of its grace period.
 import sys
 import threading
 
+import advisories
 from ironic.cmd import conductor
 
 
@@ -19,4 +20,5 @@ class Service(conductor.rpc_service.RPCService):
 
 if __name__ == "__main__":
     conductor.rpc_service.RPCService = Service
+    advisories.load()
     sys.exit(conductor.main())
