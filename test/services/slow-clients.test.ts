@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { before, test, type TestContext } from "node:test";
 import { setTimeout } from "node:timers/promises";
+import type { Endpoint } from "../../components/service/definition";
 import { addresses } from "../../settings/addresses";
 import { endpoints, secret } from "../support/cloud";
 import { send } from "../support/requests";
@@ -29,11 +30,19 @@ function twenty(context: TestContext, start: (index: number) => SlowRequest): Sl
 /** Asserts that another client is served while all of these are still sending. */
 async function othersAreServed(url: string, clients: SlowRequest[]): Promise<void> {
   const ended = Promise.race(clients.map(({ response }) => response.then(({ status }) => status, String)));
+  await Promise.all(clients.map(({ started }) => started));
+  // Time for the requests to pass the gateway.
   await setTimeout(1000);
   const response = await Promise.race([send(url), setTimeout(2000)]);
   assert.ok(response, `${url} did not respond within 2 s`);
   assert.ok(response.status < 429, `${url}: status ${response.status}`);
   assert.equal(await Promise.race([ended, setTimeout(0, "sending")]), "sending");
+}
+
+/** Through the gateway, or at a NodePort, as Keystone is. */
+function originOf({ host, nodePort }: Endpoint): string {
+  const { hostname, port } = new URL(urls.keystone!);
+  return port ? `http://${hostname}:${nodePort}` : `https://${hostname.replace(/^[^.]+/, host)}`;
 }
 
 /** Paths that reach a dashboard's workers. For an API, the root does. */
@@ -43,9 +52,9 @@ const paths: Record<string, string> = {
 };
 
 for (const [service, workloads] of Object.entries(addresses))
-  for (const [workload, { nodePort }] of Object.entries(workloads).filter(([name]) => name !== "novncproxy"))
+  for (const [workload, address] of Object.entries(workloads).filter(([name]) => name !== "novncproxy"))
     test(`${service}-${workload} responds within 2 s while clients trickle small, large and chunked bodies`, async (context) => {
-      const url = `http://${new URL(urls[service]!).hostname}:${nodePort}${paths[service] ?? "/"}`;
+      const url = `${originOf(address)}${paths[service] ?? "/"}`;
       // An API's first request may load further modules.
       await send(url);
       const kinds = [

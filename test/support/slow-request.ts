@@ -4,6 +4,8 @@ import { text } from "node:stream/consumers";
 import type { Request, Response } from "./requests";
 
 export interface SlowRequest {
+  /** Settles when the connection is open and the first bytes are sent. */
+  started: Promise<unknown>;
   /** Rejects if the connection ends first. */
   response: Promise<Response>;
   /** Sends the rest of the body at once. */
@@ -26,7 +28,7 @@ export function trickle(
     ca,
   });
   let sent = head;
-  request.write(body.subarray(0, sent));
+  const started = new Promise((resolve) => request.write(body.subarray(0, sent), resolve));
   const timer = setInterval(() => sent < body.length - 1 && request.write(body.subarray(sent, ++sent)), 1000);
   request.on("close", () => clearInterval(timer));
   const response = new Promise<IncomingMessage>((resolve, reject) =>
@@ -39,6 +41,7 @@ export function trickle(
   // Most callers abort the request.
   response.catch(() => undefined);
   return {
+    started,
     response,
     finish: () => {
       clearInterval(timer);
