@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { stringify } from "yaml";
 import { hashOf } from "../../lib/cache";
 import { serviceNames } from "../../settings/schema";
-import { everything, previewSteps, type Step } from "../support/preview";
+import { everything, type Overlay, previewResult, type Step } from "../support/preview";
 
 /** What Pulumi prints for a value that only the deployment will know. */
 const unknown = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
@@ -23,14 +23,24 @@ function compare(name: string, files: Map<string, string>): void {
   if (status !== 0) assert.fail(`${lines}\nfix: make golden, and review`);
 }
 
+/** Also fails on a warning about the shipped defaults: a deprecated option, or an open security advisory. */
+async function previewShipped(stack: string, overlay?: Overlay): Promise<Step[]> {
+  const { steps, diagnostics = [] } = await previewResult(stack, overlay);
+  assert.deepEqual(
+    diagnostics.filter(({ message }) => /deprecated|OSSA-/.test(message)),
+    [],
+  );
+  return steps;
+}
+
 for (const stack of ["aio", "base"])
   test(`The stack ${stack} consists of what git says`, async () => {
-    compare(stack, render(await previewSteps(stack)));
+    compare(stack, render(await previewShipped(stack)));
   });
 
 test("With all services and monitoring, both stacks consist of what git says", async () => {
-  const aio = await previewSteps("aio", everything);
-  const base = await previewSteps("base", everything);
+  const aio = await previewShipped("aio", everything);
+  const base = await previewShipped("base", everything);
   const inBase = readdirSync(join(__dirname, "base"));
   const isOptional = (file: string) =>
     !inBase.includes(file) && serviceNames.some((service) => file === `${service}.yaml`);

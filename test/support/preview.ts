@@ -45,9 +45,16 @@ export async function previewFromNothing(
 }
 
 /** The steps of a preview from nothing; its failure is the test's. */
-export async function previewSteps(stack: string, overlay: Overlay = {}): Promise<Step[]> {
+export const previewSteps = async (stack: string, overlay: Overlay = {}): Promise<Step[]> =>
+  (await previewResult(stack, overlay)).steps;
+
+/** The same with its warnings. */
+export async function previewResult(
+  stack: string,
+  overlay: Overlay = {},
+): Promise<{ steps: Step[]; diagnostics?: { message: string }[] }> {
   const result = await previewFromNothing(stack, ["--json"], overlay);
-  if (result.code === 0) return (JSON.parse(result.stdout) as { steps: Step[] }).steps;
+  if (result.code === 0) return JSON.parse(result.stdout);
   // The errors follow the configuration and all steps.
   const errors = result.stdout.replace(/^[^]*\n {4}"diagnostics":/, "");
   throw new Error(`pulumi preview --stack ${stack} failed:\n${errors}\n${result.stderr}`);

@@ -251,6 +251,8 @@ export function cinder({
     },
     egress: storage.egress,
     calls: ["glance", "nova", "barbican"],
+    // oslo.service has deprecated it, but Cinder still loads its API by it.
+    deprecatedOptions: ["api_paste_config"],
     config: config("cinder", {
       "cinder.conf": {
         DEFAULT: {

@@ -15,6 +15,12 @@ const servicePlugins = ["ovn-router", "qos", "trunk", "segments", "port_forwardi
 /** Requests that a process of the API works on at a time until 2024.2; since then it is uwsgi's. */
 export const requestsPerWorker = 2;
 
+/** 2026.1 has renamed the option. The new name would take precedence over a user's value under the old one. */
+const projectNetworkTypes = ({ release, config: given }: NeutronSurroundings): string =>
+  release < "2026.1" || given?.["ml2_conf.ini"]?.ml2?.tenant_network_types
+    ? "tenant_network_types"
+    : "project_network_types";
+
 export function neutronConfig(args: NeutronSurroundings) {
   const { namespace, release, region, workers = 1 } = args;
   const endpoint = { region_name: region, endpoint_type: "internal" } as const;
@@ -48,7 +54,7 @@ export function neutronConfig(args: NeutronSurroundings) {
       ml2: {
         mechanism_drivers: ["ovn"],
         type_drivers: [args.tunnel, "vlan", "flat"],
-        tenant_network_types: [args.tunnel],
+        [projectNetworkTypes(args)]: [args.tunnel],
         extension_drivers: ["port_security", "qos", "dns_domain_ports"],
         overlay_ip_version: 4,
         ...mtus.ml2,

@@ -77,7 +77,7 @@ const metadata = { name: "neutron-metadata", key: "password" };
 
 /** What the description depends on. */
 export type NeutronSurroundings = Network &
-  Pick<NeutronArgs, "namespace" | "release" | "region" | "logFormat" | "workers" | "named"> & {
+  Pick<NeutronArgs, "namespace" | "release" | "region" | "logFormat" | "workers" | "named" | "config"> & {
     ovn: Pick<Ovn, "northbound" | "southbound" | "nodeCertificates">;
     database: { host: string; port: number };
     internalTls?: object;
@@ -90,6 +90,8 @@ export function neutron(args: NeutronSurroundings) {
     name: "neutron",
     catalog: [{ type: endpoints.api.type, name: "neutron", workload: "api" }],
     databases: { neutron: "database" },
+    // oslo.service has deprecated it, but Neutron still loads its API by it.
+    deprecatedOptions: ["api_paste_config"],
     metrics,
     messaging: true,
     policies: policies(args.release),
