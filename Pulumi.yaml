@@ -99,7 +99,7 @@ config:
     description: RabbitMQ.
     default: {}
   genestack:cache:
-    description: memcached.
+    description: memcached. The token cache of Keystone and Horizon has as many pods, and a quarter of the memory.
     default: {}
   genestack:keystone:
     description: Keystone, the identity service.

@@ -53,6 +53,13 @@ spec:
                     secretKeyRef:
                       key: password
                       name: database-root
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
               image: genestack.local/mariadb:11.8
               imagePullPolicy: IfNotPresent
               name: direct-restore
@@ -102,6 +109,13 @@ spec:
                     secretKeyRef:
                       key: password
                       name: database-root
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
               image: genestack.local/mariadb:11.8
               imagePullPolicy: IfNotPresent
               name: 0-check
@@ -140,6 +154,7 @@ spec:
                 - /programs/restore_points.py
                 - reach
                 - cache-0.cache.openstack.svc:11211
+                - token-cache-0.token-cache.openstack.svc:11211
               env:
                 - name: BACKUP_KEY
                   valueFrom:
@@ -151,7 +166,14 @@ spec:
                     secretKeyRef:
                       key: password
                       name: database-root
-              image: genestack.local/openstack:2024.1
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: 1-cache
               resources:
@@ -202,7 +224,14 @@ spec:
                     secretKeyRef:
                       key: password
                       name: database-root
-              image: genestack.local/openstack:2024.1
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: 1-fetch
               resources:
@@ -253,6 +282,13 @@ spec:
                     secretKeyRef:
                       key: password
                       name: database-root
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
               image: genestack.local/mariadb:11.8
               imagePullPolicy: IfNotPresent
               name: 2-load
@@ -292,6 +328,7 @@ spec:
                 - finish
                 - /var/lib/backup
                 - cache-0.cache.openstack.svc:11211
+                - token-cache-0.token-cache.openstack.svc:11211
               env:
                 - name: BACKUP_KEY
                   valueFrom:
@@ -303,7 +340,14 @@ spec:
                     secretKeyRef:
                       key: password
                       name: database-root
-              image: genestack.local/openstack:2024.1
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: 3-keys
               resources:
@@ -358,7 +402,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-json-bfc394062ca4
+                      name: backup-json-2d5a745700af
             - name: points
               persistentVolumeClaim:
                 claimName: backup-points
@@ -366,7 +410,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-3b34b217758a
+                      name: backup-direct-restore-programs-f9e8776839cb
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -464,7 +508,7 @@ spec:
                     secretKeyRef:
                       key: key
                       name: backup-key
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: fetch
               resources:
@@ -519,7 +563,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-json-bfc394062ca4
+                      name: backup-json-2d5a745700af
             - name: points
               persistentVolumeClaim:
                 claimName: backup-points
@@ -527,7 +571,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-64d228c18df1
+                      name: backup-drill-programs-b25ace9a3c46
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -591,7 +635,7 @@ spec:
                   value: "14"
                 - name: KEEP_DAYS
                   value: "14"
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: points
               resources:
@@ -699,7 +743,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-json-bfc394062ca4
+                      name: backup-json-2d5a745700af
             - name: points
               persistentVolumeClaim:
                 claimName: backup-points
@@ -707,7 +751,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-d4aa9c9b9001
+                      name: backup-before-programs-280002d390b3
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -715,7 +759,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-3c456fcd28f6
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-19b45295dcbc
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -727,7 +771,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-3c456fcd28f6
+  name: backup-before-19b45295dcbc
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -766,7 +810,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: backup-database
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: before
           resources:
@@ -871,7 +915,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-json-bfc394062ca4
+                  name: backup-json-2d5a745700af
         - name: points
           persistentVolumeClaim:
             claimName: backup-points
@@ -879,11 +923,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-d4aa9c9b9001
+                  name: backup-before-programs-280002d390b3
         - emptyDir: {}
           name: work
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-key-dcdf5ec6f0d6
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-key-c96f10574e50
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -895,7 +939,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-key-dcdf5ec6f0d6
+  name: backup-key-c96f10574e50
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -923,7 +967,7 @@ spec:
             - backup-key
             - key
             - "{hex}"
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: key
           resources:
@@ -975,7 +1019,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-d4aa9c9b9001
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-280002d390b3
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -1652,6 +1696,8 @@ data:
     from collections.abc import Callable
     from typing import TypeVar
 
+    from cache_login import log_in
+
     Result = TypeVar("Result")
 
 
@@ -1678,7 +1724,11 @@ data:
 
     def memcached(address: str) -> socket.socket:
         host, port = address.rsplit(":", 1)
-        return retry(lambda: socket.create_connection((host, int(port)), timeout=30), f"memcached at {address}", is_unreachable)
+
+        def connect() -> socket.socket:
+            return log_in(socket.create_connection((host, int(port)), timeout=30), host)
+
+        return retry(connect, f"memcached at {address}", is_unreachable)
 
 
     def object_store(endpoint: str, request: Callable[[], Result]) -> Result:
@@ -1928,6 +1978,38 @@ data:
         if is_file_error or type(error).__module__.startswith(("boto3.", "botocore.")):
             return "check genestack:backup.target, and its Secret"
         return None
+  cache_login.py: |
+    """Logs connections in to the token cache, because neither python-memcached nor pymemcache can send a password.
+
+    The environment has the DNS name of the cache's Service (TOKEN_CACHE), the password (TOKEN_CACHE_PASSWORD) and, with TLS, the
+    file of the CA (TOKEN_CACHE_CA). The protocol is under "Authentication" in
+    https://github.com/memcached/memcached/blob/1.6.38/doc/protocol.txt
+    """
+
+    import os
+    import socket
+    import ssl
+
+
+    def log_in(connection: socket.socket, host: str) -> socket.socket:
+        """Returns the connection to use from now on, which is the same one for a host of any other cache. Raises OSError."""
+        service = host.partition(".")[2]
+        if service != os.environ.get("TOKEN_CACHE"):
+            return connection
+        # Otherwise the login would wait 40 ms for the acknowledgment of the TLS handshake.
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if ca_file := os.environ.get("TOKEN_CACHE_CA"):
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.load_verify_locations(ca_file)
+            connection = context.wrap_socket(connection, server_hostname=service)
+        credentials = f"client {os.environ['TOKEN_CACHE_PASSWORD']}".encode()
+        connection.sendall(b"set login 0 0 %d\r\n%s\r\n" % (len(credentials), credentials))
+        with connection.makefile("rb") as responses:
+            response = responses.readline()
+        if response != b"STORED\r\n":
+            connection.close()
+            raise ConnectionError(f"memcached at {host} refused the login: {response!r}")
+        return connection
   count-rows.sh: |
     #!/bin/bash
     # Says how many rows each database has got since a moment, as far as its tables know when their rows were made.
@@ -2344,10 +2426,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-d4aa9c9b9001
+  name: backup-before-programs-280002d390b3
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-3b34b217758a
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-f9e8776839cb
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3052,6 +3134,8 @@ data:
     from collections.abc import Callable
     from typing import TypeVar
 
+    from cache_login import log_in
+
     Result = TypeVar("Result")
 
 
@@ -3078,7 +3162,11 @@ data:
 
     def memcached(address: str) -> socket.socket:
         host, port = address.rsplit(":", 1)
-        return retry(lambda: socket.create_connection((host, int(port)), timeout=30), f"memcached at {address}", is_unreachable)
+
+        def connect() -> socket.socket:
+            return log_in(socket.create_connection((host, int(port)), timeout=30), host)
+
+        return retry(connect, f"memcached at {address}", is_unreachable)
 
 
     def object_store(endpoint: str, request: Callable[[], Result]) -> Result:
@@ -3328,6 +3416,38 @@ data:
         if is_file_error or type(error).__module__.startswith(("boto3.", "botocore.")):
             return "check genestack:backup.target, and its Secret"
         return None
+  cache_login.py: |
+    """Logs connections in to the token cache, because neither python-memcached nor pymemcache can send a password.
+
+    The environment has the DNS name of the cache's Service (TOKEN_CACHE), the password (TOKEN_CACHE_PASSWORD) and, with TLS, the
+    file of the CA (TOKEN_CACHE_CA). The protocol is under "Authentication" in
+    https://github.com/memcached/memcached/blob/1.6.38/doc/protocol.txt
+    """
+
+    import os
+    import socket
+    import ssl
+
+
+    def log_in(connection: socket.socket, host: str) -> socket.socket:
+        """Returns the connection to use from now on, which is the same one for a host of any other cache. Raises OSError."""
+        service = host.partition(".")[2]
+        if service != os.environ.get("TOKEN_CACHE"):
+            return connection
+        # Otherwise the login would wait 40 ms for the acknowledgment of the TLS handshake.
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if ca_file := os.environ.get("TOKEN_CACHE_CA"):
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.load_verify_locations(ca_file)
+            connection = context.wrap_socket(connection, server_hostname=service)
+        credentials = f"client {os.environ['TOKEN_CACHE_PASSWORD']}".encode()
+        connection.sendall(b"set login 0 0 %d\r\n%s\r\n" % (len(credentials), credentials))
+        with connection.makefile("rb") as responses:
+            response = responses.readline()
+        if response != b"STORED\r\n":
+            connection.close()
+            raise ConnectionError(f"memcached at {host} refused the login: {response!r}")
+        return connection
   cinder-safeguard.sql: |
     -- Cinder recounts such a project's usage at its next reservation.
     UPDATE quota_usages SET until_refresh = 1
@@ -4039,10 +4159,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-3b34b217758a
+  name: backup-direct-restore-programs-f9e8776839cb
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-64d228c18df1
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-b25ace9a3c46
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4747,6 +4867,8 @@ data:
     from collections.abc import Callable
     from typing import TypeVar
 
+    from cache_login import log_in
+
     Result = TypeVar("Result")
 
 
@@ -4773,7 +4895,11 @@ data:
 
     def memcached(address: str) -> socket.socket:
         host, port = address.rsplit(":", 1)
-        return retry(lambda: socket.create_connection((host, int(port)), timeout=30), f"memcached at {address}", is_unreachable)
+
+        def connect() -> socket.socket:
+            return log_in(socket.create_connection((host, int(port)), timeout=30), host)
+
+        return retry(connect, f"memcached at {address}", is_unreachable)
 
 
     def object_store(endpoint: str, request: Callable[[], Result]) -> Result:
@@ -5023,6 +5149,38 @@ data:
         if is_file_error or type(error).__module__.startswith(("boto3.", "botocore.")):
             return "check genestack:backup.target, and its Secret"
         return None
+  cache_login.py: |
+    """Logs connections in to the token cache, because neither python-memcached nor pymemcache can send a password.
+
+    The environment has the DNS name of the cache's Service (TOKEN_CACHE), the password (TOKEN_CACHE_PASSWORD) and, with TLS, the
+    file of the CA (TOKEN_CACHE_CA). The protocol is under "Authentication" in
+    https://github.com/memcached/memcached/blob/1.6.38/doc/protocol.txt
+    """
+
+    import os
+    import socket
+    import ssl
+
+
+    def log_in(connection: socket.socket, host: str) -> socket.socket:
+        """Returns the connection to use from now on, which is the same one for a host of any other cache. Raises OSError."""
+        service = host.partition(".")[2]
+        if service != os.environ.get("TOKEN_CACHE"):
+            return connection
+        # Otherwise the login would wait 40 ms for the acknowledgment of the TLS handshake.
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if ca_file := os.environ.get("TOKEN_CACHE_CA"):
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.load_verify_locations(ca_file)
+            connection = context.wrap_socket(connection, server_hostname=service)
+        credentials = f"client {os.environ['TOKEN_CACHE_PASSWORD']}".encode()
+        connection.sendall(b"set login 0 0 %d\r\n%s\r\n" % (len(credentials), credentials))
+        with connection.makefile("rb") as responses:
+            response = responses.readline()
+        if response != b"STORED\r\n":
+            connection.close()
+            raise ConnectionError(f"memcached at {host} refused the login: {response!r}")
+        return connection
   dump-databases.sh: |
     #!/bin/bash
     # Writes all databases of the cloud into a folder, as they were at one moment, and beside them their names, sizes and
@@ -5605,26 +5763,26 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-64d228c18df1
+  name: backup-drill-programs-b25ace9a3c46
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-bfc394062ca4
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-2d5a745700af
 apiVersion: v1
 data:
   backup.json: |
     {
       "cloud": "genestack.test",
       "releases": {
-        "keystone": "2024.1",
-        "glance": "2024.1",
-        "placement": "2024.1",
-        "barbican": "2024.1",
-        "cinder": "2024.1",
-        "neutron": "2024.1",
-        "nova": "2024.1",
-        "heat": "2024.1",
-        "horizon": "2024.1",
-        "skyline": "2024.1"
+        "keystone": "2026.1",
+        "glance": "2026.1",
+        "placement": "2026.1",
+        "barbican": "2026.1",
+        "cinder": "2026.1",
+        "neutron": "2026.1",
+        "nova": "2026.1",
+        "heat": "2026.1",
+        "horizon": "2026.1",
+        "skyline": "2026.1"
       },
       "keys": [
         "keystone-fernet-keys",
@@ -5646,7 +5804,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-json-bfc394062ca4
+  name: backup-json-2d5a745700af
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-key-programs-f1d052aadaeb
@@ -6088,6 +6246,36 @@ spec:
       app.kubernetes.io/name: backup
   policyTypes:
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy backups-chart/NetworkPolicy/openstack/backup-token-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: token-cache
+    app.kubernetes.io/instance: backup
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: backup
+    app.kubernetes.io/part-of: genestack
+  name: backup-token-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - restore
+                  - direct-restore
+            matchLabels:
+              app.kubernetes.io/name: backup
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: token-cache
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:policy/v1:PodDisruptionBudget backups-chart/PodDisruptionBudget/openstack/backup-jobs
 apiVersion: policy/v1

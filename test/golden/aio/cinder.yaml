@@ -99,7 +99,7 @@ spec:
                   name: cinder-keystone
             - name: OS_COORDINATION__BACKEND_URL
               value: mysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -176,7 +176,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 8776; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 8776
@@ -186,7 +186,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -270,7 +270,7 @@ spec:
                   name: cinder-keystone
             - name: OS_COORDINATION__BACKEND_URL
               value: mysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -346,14 +346,14 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-5a7a7930b199
+                  name: cinder-conf-26c319dac253
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: cinder-api-programs-0ad1174fd44d
+                  name: cinder-api-programs-7ef8888afd6d
         - emptyDir: {}
           name: state
 ---
@@ -472,7 +472,7 @@ spec:
                   fieldPath: metadata.name
             - name: OS_DEFAULT__BACKUP_MANAGER
               value: cinder_backup.BackupManager
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -582,7 +582,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-5a7a7930b199
+                  name: cinder-conf-26c319dac253
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - name: helpers
@@ -690,7 +690,7 @@ spec:
               value: "4"
             - name: OS_DATABASE__POOL_TIMEOUT
               value: "300"
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -790,7 +790,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-5a7a7930b199
+                  name: cinder-conf-26c319dac253
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - name: programs
@@ -914,7 +914,7 @@ spec:
               value: /programs
             - name: OS_DEFAULT__ENABLED_BACKENDS
               value: files
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -1019,7 +1019,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-5a7a7930b199
+                  name: cinder-conf-26c319dac253
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - name: helpers
@@ -1161,7 +1161,7 @@ spec:
                     secretKeyRef:
                       key: password
                       name: cinder-keystone
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: db-purge
               resources:
@@ -1251,7 +1251,7 @@ spec:
                     secretKeyRef:
                       key: password
                       name: cinder-keystone
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -1319,7 +1319,7 @@ spec:
                     secretKeyRef:
                       key: password
                       name: cinder-keystone
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: update-service
               resources:
@@ -1369,7 +1369,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: cinder-conf-5a7a7930b199
+                      name: cinder-conf-26c319dac253
                   - configMap:
                       name: cinder-files-shares-17133cd00888
             - emptyDir: {}
@@ -1463,7 +1463,7 @@ spec:
                     secretKeyRef:
                       key: password
                       name: cinder-keystone
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: service-clean
               resources:
@@ -1558,7 +1558,7 @@ spec:
                     secretKeyRef:
                       key: password
                       name: cinder-keystone
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -1611,7 +1611,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: cinder-conf-5a7a7930b199
+                      name: cinder-conf-26c319dac253
                   - configMap:
                       name: cinder-files-shares-17133cd00888
             - name: programs
@@ -1626,7 +1626,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-b446dc39d265
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-2f2c6cfcd030
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1638,7 +1638,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-db-sync-b446dc39d265
+  name: cinder-db-sync-2f2c6cfcd030
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1707,7 +1707,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -1797,7 +1797,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1854,7 +1854,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-75d750b0387a
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-c0bc5b5c0cb4
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1866,7 +1866,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-online-migrations-75d750b0387a
+  name: cinder-online-migrations-c0bc5b5c0cb4
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1935,7 +1935,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: online-migrations
           resources:
@@ -2025,7 +2025,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -2082,7 +2082,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-0eda1a3f0d18
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-0b11e7e1d0b2
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2094,7 +2094,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-0eda1a3f0d18
+  name: cinder-register-0b11e7e1d0b2
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2134,7 +2134,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -2195,7 +2195,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -2246,7 +2246,255 @@ spec:
               - configMap:
                   name: cinder-register-programs-92385fb72113
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-62143d92aff0
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-upgrade-check-10754837c4e6
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-upgrade-check-10754837c4e6
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-cinder-database: [unknown]
+        genestack.io/secret-cinder-keystone: [unknown]
+        genestack.io/secret-cinder-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: upgrade-check
+        app.kubernetes.io/instance: cinder
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: cinder
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/upgrade_check.py
+            - "2026.1"
+            - genestack.local/openstack:2026.1
+            - cinder-api
+            - /var/lib/openstack/bin/cinder-status
+            - upgrade
+            - check
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OBSOLETE_CHECK
+              value: Service UUIDs
+          image: genestack.local/openstack:2026.1
+          imagePullPolicy: IfNotPresent
+          name: upgrade-check
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OBSOLETE_CHECK
+              value: Service UUIDs
+          image: genestack.local/openstack:2026.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: cinder-upgrade-check
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: cinder-job-config
+              - configMap:
+                  name: cinder-files-shares-17133cd00888
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: cinder-upgrade-check-programs-1647df25b1d1
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-8140c801d543
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2258,7 +2506,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-volume-types-62143d92aff0
+  name: cinder-volume-types-8140c801d543
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2327,7 +2575,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: volume-types
           resources:
@@ -2420,7 +2668,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -2485,9 +2733,40 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-0ad1174fd44d
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-7ef8888afd6d
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -2499,6 +2778,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -2523,6 +2803,8 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
@@ -2539,11 +2821,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -2552,15 +2839,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -2569,23 +2871,190 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -2680,7 +3149,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-api-programs-0ad1174fd44d
+  name: cinder-api-programs-7ef8888afd6d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-backup-programs-9d91c5aa9dd4
@@ -2838,7 +3307,7 @@ metadata:
   name: cinder-backup-programs-9d91c5aa9dd4
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-5a7a7930b199
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-26c319dac253
 apiVersion: v1
 data:
   cinder.conf: |
@@ -2936,6 +3405,9 @@ data:
     nas_secure_file_operations = false
     nas_secure_file_permissions = true
 
+    [oslo_policy]
+    enforce_new_defaults = true
+
     [key_manager]
     backend = barbican
 
@@ -2953,7 +3425,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-conf-5a7a7930b199
+  name: cinder-conf-26c319dac253
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-connected-py-3b29902a4fbc
@@ -3160,6 +3632,9 @@ data:
     nfs_snapshot_support = true
     nas_secure_file_operations = false
     nas_secure_file_permissions = true
+
+    [oslo_policy]
+    enforce_new_defaults = true
 
     [key_manager]
     backend = barbican
@@ -3607,6 +4082,135 @@ metadata:
   name: cinder-sudo-4a378baf139c
   namespace: openstack
 ---
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-upgrade-check-programs-1647df25b1d1
+apiVersion: v1
+data:
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  upgrade_check.py: |
+    """Asks a new release whether the cloud is ready for it, before anything is migrated.
+
+    upgrade_check.py RELEASE IMAGE DEPLOYMENT COMMAND...      DEPLOYMENT: the service's API, which says what runs
+
+    OBSOLETE_CHECK may name a check whose failure is ignored.
+    """
+
+    import os
+    import re
+    import subprocess
+    import sys
+    import urllib.error
+
+    import kubernetes_api
+
+    # Exit statuses of oslo.upgradecheck. Above them, a check could not be made.
+    WARNING = 1
+    FAILURE = 2
+
+
+    def running_image(deployment: str) -> str | None:
+        path = f"/apis/apps/v1/namespaces/{kubernetes_api.read('namespace')}/deployments/{deployment}"
+        try:
+            return kubernetes_api.call(path)["spec"]["template"]["spec"]["containers"][0]["image"]
+        except urllib.error.HTTPError as error:
+            if error.code == 404:
+                return None
+            raise
+
+
+    def is_upgrade(running: str | None, release: str, image: str) -> bool:
+        """Checks must not stand in the way of an installation, a changed option or a rollback."""
+        if running is None or running == image:
+            return False
+        named = re.search(r":(20\d\d\.[12])(?!\d)", running)
+        return named is None or named[1] < release
+
+
+    def passes(command: tuple[str, ...]) -> bool:
+        result = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+        print(result.stdout, end="", flush=True)
+        failed = re.findall(r"Check: (.*?) *\|\n\| Result: Failure", result.stdout)
+        if result.returncode == FAILURE and failed == [os.environ.get("OBSOLETE_CHECK")]:
+            print(f"The check {failed[0]} is obsolete, and is ignored.")
+            return True
+        # A program that cannot start has that status as well.
+        return result.returncode == 0 or (result.returncode == WARNING and "Result: Warning" in result.stdout)
+
+
+    def main(release: str, image: str, deployment: str, *command: str) -> None:
+        if not is_upgrade(running_image(deployment), release, image):
+            print("This is not an upgrade: nothing to check.")
+        elif not passes(command):
+            sys.exit(f"The cloud is not ready for {release}, and nothing was migrated; fix: resolve the failed checks above")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-upgrade-check-programs-1647df25b1d1
+  namespace: openstack
+---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-volume-files-programs-aeab53ee594d
 apiVersion: v1
 data:
@@ -3891,6 +4495,20 @@ metadata:
   name: cinder
   namespace: openstack
 ---
+# kubernetes:core/v1:ServiceAccount cinder-chart/ServiceAccount/openstack/cinder-upgrade-check
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-upgrade-check
+  namespace: openstack
+---
 # kubernetes:gateway.networking.k8s.io/v1:HTTPRoute cinder-chart/HTTPRoute/openstack/cinder-api
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
@@ -4062,6 +4680,33 @@ spec:
   policyTypes:
     - Ingress
 ---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy cinder-chart/NetworkPolicy/openstack/cinder-upgrade-check-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-upgrade-check-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: upgrade-check
+      app.kubernetes.io/instance: cinder
+      app.kubernetes.io/name: cinder
+  policyTypes:
+    - Egress
+---
 # kubernetes:policy/v1:PodDisruptionBudget cinder-chart/PodDisruptionBudget/openstack/cinder-api
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -4117,7 +4762,7 @@ metadata:
   name: cinder-jobs
   namespace: openstack
 spec:
-  minAvailable: 4
+  minAvailable: 5
   selector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -4126,6 +4771,7 @@ spec:
           - db-sync
           - online-migrations
           - register
+          - upgrade-check
           - volume-types
     matchLabels:
       app.kubernetes.io/instance: cinder
@@ -4172,6 +4818,49 @@ spec:
       app.kubernetes.io/instance: cinder
       app.kubernetes.io/name: cinder
   unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:rbac.authorization.k8s.io/v1:Role cinder-chart/Role/openstack/cinder-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-upgrade-check
+  namespace: openstack
+rules:
+  - apiGroups:
+      - apps
+    resourceNames:
+      - cinder-api
+    resources:
+      - deployments
+    verbs:
+      - get
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding cinder-chart/RoleBinding/openstack/cinder-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-upgrade-check
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: cinder-upgrade-check
+subjects:
+  - kind: ServiceAccount
+    name: cinder-upgrade-check
+    namespace: openstack
 ---
 # kubernetes:core/v1:Secret database-cinder-secret
 apiVersion: v1

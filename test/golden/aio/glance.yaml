@@ -88,7 +88,7 @@ spec:
                   name: glance-keystone
             - name: OS_DEFAULT__BIND_PORT
               value: "19292"
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -164,6 +164,10 @@ spec:
               value: "19292"
             - name: REQUESTS
               value: "64"
+            - name: UPLOADS
+              value: METH_PUT { path_end /file /stage } { req.fhdr(Content-Type,1) -m beg application/octet-stream }
+            - name: UPLOAD_REQUESTS
+              value: "32"
           image: genestack.local/haproxy:3.0
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -172,7 +176,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 9292; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 9292
@@ -182,7 +186,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -248,7 +252,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-conf-8d142c7ee60a
+                  name: glance-api-conf-dd1bfd740f6d
         - name: images
           persistentVolumeClaim:
             claimName: glance-images
@@ -256,7 +260,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-programs-cff929fdfb34
+                  name: glance-api-programs-6ba6e6246da4
 ---
 # kubernetes:autoscaling/v2:HorizontalPodAutoscaler glance-chart/HorizontalPodAutoscaler/openstack/glance-api
 apiVersion: autoscaling/v2
@@ -371,7 +375,7 @@ spec:
                     secretKeyRef:
                       key: password
                       name: glance-keystone
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: db-purge
               resources:
@@ -451,7 +455,7 @@ spec:
                     secretKeyRef:
                       key: password
                       name: glance-keystone
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -501,7 +505,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: glance-api-conf-8d142c7ee60a
+                      name: glance-api-conf-dd1bfd740f6d
             - emptyDir: {}
               name: state
   schedule: 50 2 * * *
@@ -509,7 +513,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-contract-15dd420cfe9d
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-contract-8ce6d199264a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -521,7 +525,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-db-contract-15dd420cfe9d
+  name: glance-db-contract-8ce6d199264a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -579,7 +583,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: glance-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: db-contract
           resources:
@@ -659,7 +663,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: glance-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -714,7 +718,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-sync-4ad9eecfd6c2
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-db-sync-0468f51af0a9
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -726,7 +730,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-db-sync-4ad9eecfd6c2
+  name: glance-db-sync-0468f51af0a9
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -784,7 +788,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: glance-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -867,7 +871,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: glance-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -930,7 +934,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-metadefs-ba9689d02a1c
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-metadefs-dc2ebf8cdb6a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -942,7 +946,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-metadefs-ba9689d02a1c
+  name: glance-metadefs-dc2ebf8cdb6a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1006,7 +1010,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: glance-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: metadefs
           resources:
@@ -1089,7 +1093,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: glance-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1152,7 +1156,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-21f357bc6f44
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-register-74bd754bfa73
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1164,7 +1168,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-register-21f357bc6f44
+  name: glance-register-74bd754bfa73
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1204,7 +1208,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: glance-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -1265,7 +1269,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: glance-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1316,7 +1320,229 @@ spec:
               - configMap:
                   name: glance-register-programs-7f5438f82298
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-conf-8d142c7ee60a
+# kubernetes:batch/v1:Job glance-chart/Job/openstack/glance-upgrade-check-8bc370efd41e
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: glance
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: glance
+    app.kubernetes.io/part-of: genestack
+  name: glance-upgrade-check-8bc370efd41e
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-glance-database: [unknown]
+        genestack.io/secret-glance-keystone: [unknown]
+        genestack.io/secret-glance-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: upgrade-check
+        app.kubernetes.io/instance: glance
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: glance
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/upgrade_check.py
+            - "2026.1"
+            - genestack.local/openstack:2026.1
+            - glance-api
+            - /var/lib/openstack/bin/glance-status
+            - upgrade
+            - check
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://glance:$(DATABASE_PASSWORD)@database.openstack.svc:3306/glance?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://glance:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/glance
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+          image: genestack.local/openstack:2026.1
+          imagePullPolicy: IfNotPresent
+          name: upgrade-check
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/glance
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/glance
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://glance:$(DATABASE_PASSWORD)@database.openstack.svc:3306/glance?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://glance:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/glance
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: glance-keystone
+          image: genestack.local/openstack:2026.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/glance
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/glance
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: glance-upgrade-check
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: glance-job-config
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: glance-upgrade-check-programs-1647df25b1d1
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-conf-dd1bfd740f6d
 apiVersion: v1
 data:
   glance-api.conf: |
@@ -1329,7 +1555,7 @@ data:
     public_endpoint = https://image.genestack.test
     limit_param_default = 1000
     enabled_backends = file:file
-    enabled_import_methods = [glance-direct,web-download,copy-image]
+    enabled_import_methods = [glance-direct,copy-image]
     node_staging_uri = file:///var/lib/glance/staging
     show_image_direct_url = false
 
@@ -1418,12 +1644,43 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-api-conf-8d142c7ee60a
+  name: glance-api-conf-dd1bfd740f6d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-cff929fdfb34
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-6ba6e6246da4
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   answers.py: |
     """Tells whether a restart would help a program that serves: it gives no response, although the database is reachable.
 
@@ -1477,6 +1734,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -1501,6 +1759,8 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
@@ -1513,15 +1773,38 @@ data:
     # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
     established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
     while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  ossa_2026_061.py: |
+    """Requires an administrator to set an image's owner with the JSON Patch operation `add`, as Glance does for `replace`.
+
+    https://security.openstack.org/ossa/OSSA-2026-061.html
+    """
+
+    from typing import Any
+
+    from advisories import Function, around
+
+
+    @around("glance.api.v2.images", "ImagesController._do_add")
+    def protect_owner(add: Function, request: Any, image: Any, policy: Any, change: dict[str, Any]) -> None:
+        from webob.exc import HTTPForbidden
+
+        if change["path"][0] == "owner" and not request.context.is_admin:
+            raise HTTPForbidden("Only an administrator can change the owner of an image.")
+        add(request, image, policy, change)
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1530,15 +1813,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -1547,23 +1845,190 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1573,7 +2038,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-api-programs-cff929fdfb34
+  name: glance-api-programs-6ba6e6246da4
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-db-sh-cff34fe6313a
@@ -1620,7 +2085,7 @@ data:
     public_endpoint = https://image.genestack.test
     limit_param_default = 1000
     enabled_backends = file:file
-    enabled_import_methods = [glance-direct,web-download,copy-image]
+    enabled_import_methods = [glance-direct,copy-image]
     node_staging_uri = file:///var/lib/glance/staging
     show_image_direct_url = false
 
@@ -2066,6 +2531,135 @@ metadata:
   name: glance-seed-py-08a74b317e20
   namespace: openstack
 ---
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-upgrade-check-programs-1647df25b1d1
+apiVersion: v1
+data:
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  upgrade_check.py: |
+    """Asks a new release whether the cloud is ready for it, before anything is migrated.
+
+    upgrade_check.py RELEASE IMAGE DEPLOYMENT COMMAND...      DEPLOYMENT: the service's API, which says what runs
+
+    OBSOLETE_CHECK may name a check whose failure is ignored.
+    """
+
+    import os
+    import re
+    import subprocess
+    import sys
+    import urllib.error
+
+    import kubernetes_api
+
+    # Exit statuses of oslo.upgradecheck. Above them, a check could not be made.
+    WARNING = 1
+    FAILURE = 2
+
+
+    def running_image(deployment: str) -> str | None:
+        path = f"/apis/apps/v1/namespaces/{kubernetes_api.read('namespace')}/deployments/{deployment}"
+        try:
+            return kubernetes_api.call(path)["spec"]["template"]["spec"]["containers"][0]["image"]
+        except urllib.error.HTTPError as error:
+            if error.code == 404:
+                return None
+            raise
+
+
+    def is_upgrade(running: str | None, release: str, image: str) -> bool:
+        """Checks must not stand in the way of an installation, a changed option or a rollback."""
+        if running is None or running == image:
+            return False
+        named = re.search(r":(20\d\d\.[12])(?!\d)", running)
+        return named is None or named[1] < release
+
+
+    def passes(command: tuple[str, ...]) -> bool:
+        result = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+        print(result.stdout, end="", flush=True)
+        failed = re.findall(r"Check: (.*?) *\|\n\| Result: Failure", result.stdout)
+        if result.returncode == FAILURE and failed == [os.environ.get("OBSOLETE_CHECK")]:
+            print(f"The check {failed[0]} is obsolete, and is ignored.")
+            return True
+        # A program that cannot start has that status as well.
+        return result.returncode == 0 or (result.returncode == WARNING and "Result: Warning" in result.stdout)
+
+
+    def main(release: str, image: str, deployment: str, *command: str) -> None:
+        if not is_upgrade(running_image(deployment), release, image):
+            print("This is not an upgrade: nothing to check.")
+        elif not passes(command):
+            sys.exit(f"The cloud is not ready for {release}, and nothing was migrated; fix: resolve the failed checks above")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: glance
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: glance
+    app.kubernetes.io/part-of: genestack
+  name: glance-upgrade-check-programs-1647df25b1d1
+  namespace: openstack
+---
 # kubernetes:core/v1:PersistentVolumeClaim glance-chart/PersistentVolumeClaim/openstack/glance-images
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -2125,6 +2719,20 @@ metadata:
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
   name: glance
+  namespace: openstack
+---
+# kubernetes:core/v1:ServiceAccount glance-chart/ServiceAccount/openstack/glance-upgrade-check
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: glance
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: glance
+    app.kubernetes.io/part-of: genestack
+  name: glance-upgrade-check
   namespace: openstack
 ---
 # kubernetes:gateway.networking.k8s.io/v1:HTTPRoute glance-chart/HTTPRoute/openstack/glance-api
@@ -2318,6 +2926,33 @@ spec:
   policyTypes:
     - Ingress
 ---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy glance-chart/NetworkPolicy/openstack/glance-upgrade-check-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: glance
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: glance
+    app.kubernetes.io/part-of: genestack
+  name: glance-upgrade-check-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: upgrade-check
+      app.kubernetes.io/instance: glance
+      app.kubernetes.io/name: glance
+  policyTypes:
+    - Egress
+---
 # kubernetes:policy/v1:PodDisruptionBudget glance-chart/PodDisruptionBudget/openstack/glance-api
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -2352,7 +2987,7 @@ metadata:
   name: glance-jobs
   namespace: openstack
 spec:
-  minAvailable: 4
+  minAvailable: 5
   selector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -2362,9 +2997,53 @@ spec:
           - db-sync
           - metadefs
           - register
+          - upgrade-check
     matchLabels:
       app.kubernetes.io/instance: glance
       app.kubernetes.io/name: glance
+---
+# kubernetes:rbac.authorization.k8s.io/v1:Role glance-chart/Role/openstack/glance-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: glance
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: glance
+    app.kubernetes.io/part-of: genestack
+  name: glance-upgrade-check
+  namespace: openstack
+rules:
+  - apiGroups:
+      - apps
+    resourceNames:
+      - glance-api
+    resources:
+      - deployments
+    verbs:
+      - get
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding glance-chart/RoleBinding/openstack/glance-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: glance
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: glance
+    app.kubernetes.io/part-of: genestack
+  name: glance-upgrade-check
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: glance-upgrade-check
+subjects:
+  - kind: ServiceAccount
+    name: glance-upgrade-check
+    namespace: openstack
 ---
 # kubernetes:core/v1:Secret database-glance-secret
 apiVersion: v1

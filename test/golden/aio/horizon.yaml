@@ -27,6 +27,7 @@ spec:
     metadata:
       annotations:
         genestack.io/secret-horizon-secret-key: [unknown]
+        genestack.io/secret-token-cache-login: [unknown]
       labels:
         app.kubernetes.io/component: dashboard
         app.kubernetes.io/instance: horizon
@@ -41,7 +42,7 @@ spec:
             - --http-socket=0.0.0.0:18080
             - --wsgi-file=/programs/wsgi_loader.py
             - --processes=1
-            - --threads=4
+            - --threads=8
             - --master
             - --need-app
             - --lazy-apps
@@ -59,7 +60,7 @@ spec:
             - --harakiri=3600
             - --route-if=ishigher:${CONTENT_LENGTH};17179869184 return:413
             - --socket-timeout=60
-            - --set=application=openstack_dashboard.wsgi:application=
+            - --set=application=horizon_wsgi:load
           env:
             - name: DJANGO_SETTINGS_MODULE
               value: openstack_dashboard.settings
@@ -70,7 +71,14 @@ spec:
                 secretKeyRef:
                   key: password
                   name: horizon-secret-key
-          image: genestack.local/openstack:2024.1
+            - name: TOKEN_CACHE
+              value: token-cache.openstack.svc
+            - name: TOKEN_CACHE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: token-cache-login
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -146,6 +154,10 @@ spec:
             - name: PROGRAM_PORT
               value: "18080"
             - name: REQUESTS
+              value: "8"
+            - name: UPLOADS
+              value: "{ req.hdr_val(Content-Length) gt 1048576 }"
+            - name: UPLOAD_REQUESTS
               value: "4"
           image: genestack.local/haproxy:3.0
           imagePullPolicy: IfNotPresent
@@ -155,7 +167,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 8080; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 8080
@@ -165,7 +177,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -186,7 +198,7 @@ spec:
         - command:
             - /bin/sh
             - -euc
-            - if [ -e /var/lib/horizon/static.built ]; then exit; fi; rm -rf /var/lib/horizon/static; /var/lib/openstack/bin/django-admin collectstatic --noinput --verbosity=0; /var/lib/openstack/bin/python /programs/horizon_compress.py; sync -f /var/lib/horizon/static; touch /var/lib/horizon/static.built
+            - if [ -e /var/lib/horizon/static.built ]; then exit; fi; rm -rf /var/lib/horizon/static; /var/lib/openstack/bin/django-admin collectstatic --noinput --verbosity=0; find /var/lib/horizon/static -name container-infra.scss -exec sed -i '1i @import "/{{ THEME_DIR }}/{{ THEME }}/variables";' {} +; /var/lib/openstack/bin/python /programs/horizon_compress.py; sync -f /var/lib/horizon/static; touch /var/lib/horizon/static.built
           env:
             - name: DJANGO_SETTINGS_MODULE
               value: openstack_dashboard.settings
@@ -197,7 +209,14 @@ spec:
                 secretKeyRef:
                   key: password
                   name: horizon-secret-key
-          image: genestack.local/openstack:2024.1
+            - name: TOKEN_CACHE
+              value: token-cache.openstack.svc
+            - name: TOKEN_CACHE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: token-cache-login
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: files
           resources:
@@ -275,14 +294,20 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-local-settings-py-9e0ffc33644b
+                  name: horizon-local-settings-py-60f22929ad13
               - configMap:
-                  name: horizon-heat-policy-yaml-39d75b590d1b
+                  name: horizon-barbican-policy-yaml-9427d81068b2
+              - configMap:
+                  name: horizon-neutron-policy-yaml-cc74e3aa4ba8
+              - configMap:
+                  name: horizon-nova-policy-yaml-a649f1fc721c
+              - configMap:
+                  name: horizon-heat-policy-yaml-7f8da5524c4f
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: horizon-dashboard-programs-48867f515cb8
+                  name: horizon-dashboard-programs-4a126962ccbd
         - emptyDir: {}
           name: state
         - emptyDir:
@@ -329,9 +354,60 @@ spec:
     kind: Deployment
     name: horizon-dashboard
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-48867f515cb8
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-barbican-policy-yaml-9427d81068b2
 apiVersion: v1
 data:
+  barbican_policy.yaml: |
+    secret_consumers:post: rule:secret_project_admin or (rule:secret_project_member and (rule:secret_owner or rule:secret_is_not_private)) or (role:member and rule:secret_acl_read)
+    secret_consumers:delete: rule:secret_project_admin or (rule:secret_project_member and (rule:secret_owner or rule:secret_is_not_private)) or (role:member and rule:secret_acl_read)
+    container_consumers:post: rule:container_project_admin or (rule:container_project_member and (rule:container_owner or rule:container_is_not_private)) or (role:member and rule:container_acl_read)
+    container_consumers:delete: rule:container_project_admin or (rule:container_project_member and (rule:container_owner or rule:container_is_not_private)) or (role:member and rule:container_acl_read)
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: horizon
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: horizon
+    app.kubernetes.io/part-of: genestack
+  name: horizon-barbican-policy-yaml-9427d81068b2
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-4a126962ccbd
+apiVersion: v1
+data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -343,6 +419,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -367,9 +444,71 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
+  cache_login.py: |
+    """Logs connections in to the token cache, because neither python-memcached nor pymemcache can send a password.
+
+    The environment has the DNS name of the cache's Service (TOKEN_CACHE), the password (TOKEN_CACHE_PASSWORD) and, with TLS, the
+    file of the CA (TOKEN_CACHE_CA). The protocol is under "Authentication" in
+    https://github.com/memcached/memcached/blob/1.6.38/doc/protocol.txt
+    """
+
+    import os
+    import socket
+    import ssl
+
+
+    def log_in(connection: socket.socket, host: str) -> socket.socket:
+        """Returns the connection to use from now on, which is the same one for a host of any other cache. Raises OSError."""
+        service = host.partition(".")[2]
+        if service != os.environ.get("TOKEN_CACHE"):
+            return connection
+        # Otherwise the login would wait 40 ms for the acknowledgment of the TLS handshake.
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if ca_file := os.environ.get("TOKEN_CACHE_CA"):
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.load_verify_locations(ca_file)
+            connection = context.wrap_socket(connection, server_hostname=service)
+        credentials = f"client {os.environ['TOKEN_CACHE_PASSWORD']}".encode()
+        connection.sendall(b"set login 0 0 %d\r\n%s\r\n" % (len(credentials), credentials))
+        with connection.makefile("rb") as responses:
+            response = responses.readline()
+        if response != b"STORED\r\n":
+            connection.close()
+            raise ConnectionError(f"memcached at {host} refused the login: {response!r}")
+        return connection
+  horizon_cache.py: |
+    """Django's memcached backend, with connections that log in to the token cache."""
+
+    from typing import Any
+
+    import pymemcache
+    from cache_login import log_in
+    from django.core.cache.backends.memcached import PyMemcacheCache
+
+
+    class Client(pymemcache.Client):
+        sock: Any
+
+        def _connect(self) -> None:
+            super()._connect()
+            # After a failed login, the next command must connect again.
+            connection, self.sock = self.sock, None
+            self.sock = log_in(connection, self.server[0])
+
+
+    class HashClient(pymemcache.HashClient):
+        client_class = Client
+
+
+    class TokenCache(PyMemcacheCache):
+        def __init__(self, server: list[str], params: dict[str, Any]) -> None:
+            super().__init__(server, params)
+            self._class = HashClient
   horizon_compress.py: |
     """Runs `django-admin compress` with one worker thread.
 
@@ -415,6 +554,35 @@ data:
 
 
     urlpatterns = [re_path(r"^login/$", login, name="login")]
+  horizon_wsgi.py: |
+    """Horizon for uWSGI, where only users who are logged in can start an upload.
+
+    The proxy streams a large body, and marks its request. Django would read all of that body before it checks the session, so
+    that anybody could hold the threads for uploads.
+    """
+
+    from collections.abc import Callable
+
+    from django.conf import settings
+    from django.core.wsgi import get_wsgi_application
+    from django.http import HttpRequest, HttpResponse
+
+    Handler = Callable[[HttpRequest], HttpResponse]
+
+
+    def refuse_anonymous_uploads(handle: Handler) -> Handler:
+        def middleware(request: HttpRequest) -> HttpResponse:
+            if "X-Streamed-Upload" in request.headers and not request.user.is_authenticated:
+                return HttpResponse("Log in before you upload a file.\n", content_type="text/plain", status=401)
+            return handle(request)
+
+        return middleware
+
+
+    def load() -> object:
+        # The last middleware still runs before the CSRF check, which is the first to read the body.
+        settings.MIDDLEWARE = (*settings.MIDDLEWARE, f"{__name__}.refuse_anonymous_uploads")
+        return get_wsgi_application()
   local.py: |
     """The package `local`, from which openstack_dashboard.settings takes local_settings.py.
 
@@ -512,11 +680,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -525,15 +698,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -542,23 +730,190 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -653,10 +1008,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-dashboard-programs-48867f515cb8
+  name: horizon-dashboard-programs-4a126962ccbd
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-heat-policy-yaml-39d75b590d1b
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-heat-policy-yaml-7f8da5524c4f
 apiVersion: v1
 data:
   heat_policy.yaml: |
@@ -673,6 +1028,8 @@ data:
     cloudformation:ValidateTemplate: role:reader
     cloudformation:EstimateTemplateCost: role:reader
     cloudformation:DescribeStackResource: role:reader or role:heat_stack_user
+    actions:check: role:member and project_id:%(project_id)s
+    resource:signal: (role:member or role:heat_stack_user) and project_id:%(project_id)s
 immutable: true
 kind: ConfigMap
 metadata:
@@ -682,10 +1039,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-heat-policy-yaml-39d75b590d1b
+  name: horizon-heat-policy-yaml-7f8da5524c4f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-9e0ffc33644b
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-60f22929ad13
 apiVersion: v1
 data:
   local_settings.py: |
@@ -705,9 +1062,9 @@ data:
     ]
     CACHES = {
         "default": {
-            "BACKEND": "django.core.cache.backends.memcached.PyMemcacheCache",
+            "BACKEND": "horizon_cache.TokenCache",
             "LOCATION": [
-                "cache-0.cache.openstack.svc:11211",
+                "token-cache-0.token-cache.openstack.svc:11211",
             ],
             "OPTIONS": {
                 "ignore_exc": True,
@@ -727,6 +1084,12 @@ data:
     AUTHENTICATION_URLS = [
         "horizon_login",
         "openstack_auth.urls",
+    ]
+    OPENSTACK_KEYSTONE_MFA_TOTP_ENABLED = True
+    AUTHENTICATION_PLUGINS = [
+        "openstack_auth.plugin.totp.TotpPlugin",
+        "openstack_auth.plugin.password.PasswordPlugin",
+        "openstack_auth.plugin.token.TokenPlugin",
     ]
     CONSOLE_TYPE = "VNC"
     OPENSTACK_CINDER_FEATURES = {
@@ -773,7 +1136,43 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-local-settings-py-9e0ffc33644b
+  name: horizon-local-settings-py-60f22929ad13
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-neutron-policy-yaml-cc74e3aa4ba8
+apiVersion: v1
+data:
+  neutron_policy.yaml: |
+    default: rule:context_is_admin or (role:member and rule:owner)
+    get_auto_allocated_topology: rule:admin_only or (role:member and project_id:%(project_id)s)
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: horizon
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: horizon
+    app.kubernetes.io/part-of: genestack
+  name: horizon-neutron-policy-yaml-cc74e3aa4ba8
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-nova-policy-yaml-a649f1fc721c
+apiVersion: v1
+data:
+  nova_policy.yaml: |
+    os_compute_api:os-keypairs:create: rule:context_is_admin or (role:member and user_id:%(user_id)s)
+    os_compute_api:os-keypairs:delete: rule:context_is_admin or (role:member and user_id:%(user_id)s)
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: horizon
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: horizon
+    app.kubernetes.io/part-of: genestack
+  name: horizon-nova-policy-yaml-a649f1fc721c
   namespace: openstack
 ---
 # kubernetes:core/v1:Service horizon-chart/Service/openstack/horizon-dashboard
@@ -946,35 +1345,6 @@ spec:
     - Ingress
     - Egress
 ---
-# kubernetes:networking.k8s.io/v1:NetworkPolicy horizon-chart/NetworkPolicy/openstack/horizon-cache
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  labels:
-    app.kubernetes.io/component: cache
-    app.kubernetes.io/instance: horizon
-    app.kubernetes.io/managed-by: pulumi
-    app.kubernetes.io/name: horizon
-    app.kubernetes.io/part-of: genestack
-  name: horizon-cache
-  namespace: openstack
-spec:
-  ingress:
-    - from:
-        - podSelector:
-            matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values:
-                  - dashboard
-            matchLabels:
-              app.kubernetes.io/name: horizon
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/instance: cache
-  policyTypes:
-    - Ingress
----
 # kubernetes:networking.k8s.io/v1:NetworkPolicy horizon-chart/NetworkPolicy/openstack/horizon-dashboard
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -997,6 +1367,35 @@ spec:
       app.kubernetes.io/component: dashboard
       app.kubernetes.io/instance: horizon
       app.kubernetes.io/name: horizon
+  policyTypes:
+    - Ingress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy horizon-chart/NetworkPolicy/openstack/horizon-token-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: token-cache
+    app.kubernetes.io/instance: horizon
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: horizon
+    app.kubernetes.io/part-of: genestack
+  name: horizon-token-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - dashboard
+            matchLabels:
+              app.kubernetes.io/name: horizon
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: token-cache
   policyTypes:
     - Ingress
 ---

@@ -27,6 +27,7 @@ spec:
     metadata:
       annotations:
         genestack.io/secret-keystone-database: [unknown]
+        genestack.io/secret-token-cache-login: [unknown]
       labels:
         app.kubernetes.io/component: api
         app.kubernetes.io/instance: keystone
@@ -54,7 +55,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
-            - --set=application=keystone_api:application=
+            - --set=application=keystone_totp:load
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -63,7 +64,18 @@ spec:
                   name: keystone-database
             - name: OS_DATABASE__CONNECTION
               value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-          image: genestack.local/openstack:2024.1
+            - name: TOKEN_CACHE
+              value: token-cache.openstack.svc
+            - name: TOKEN_CACHE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: token-cache-login
+            - name: PYTHONPATH
+              value: /programs
+            - name: OS_CACHE__PROXIES
+              value: keystone_cache.Login
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -146,7 +158,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 5000; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 5000
@@ -156,7 +168,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -222,7 +234,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-conf-cb7a64f22fec
+                  name: keystone-conf-77f054bbf623
         - name: credential-keys
           secret:
             defaultMode: 288
@@ -235,7 +247,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-api-programs-cecae14401ac
+                  name: keystone-api-programs-6d1118ea80cc
         - emptyDir: {}
           name: state
 ---
@@ -328,7 +340,18 @@ spec:
                       name: keystone-database
                 - name: OS_DATABASE__CONNECTION
                   value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-              image: genestack.local/openstack:2024.1
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+                - name: PYTHONPATH
+                  value: /programs
+                - name: OS_CACHE__PROXIES
+                  value: keystone_cache.Login
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: credential-rotate
               resources:
@@ -395,7 +418,18 @@ spec:
                       name: keystone-database
                 - name: OS_DATABASE__CONNECTION
                   value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-              image: genestack.local/openstack:2024.1
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+                - name: PYTHONPATH
+                  value: /programs
+                - name: OS_CACHE__PROXIES
+                  value: keystone_cache.Login
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -439,7 +473,18 @@ spec:
                       name: keystone-database
                 - name: OS_DATABASE__CONNECTION
                   value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-              image: genestack.local/openstack:2024.1
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+                - name: PYTHONPATH
+                  value: /programs
+                - name: OS_CACHE__PROXIES
+                  value: keystone_cache.Login
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: migrate
               resources:
@@ -498,7 +543,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: keystone-conf-cb7a64f22fec
+                      name: keystone-conf-77f054bbf623
             - name: credential-keys
               secret:
                 defaultMode: 288
@@ -511,7 +556,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: keystone-fernet-setup-programs-f1d052aadaeb
+                      name: keystone-credential-rotate-programs-f2d50fe72c65
             - emptyDir: {}
               name: state
   schedule: 30 3 1 * *
@@ -568,7 +613,7 @@ spec:
                       name: keystone-database
                 - name: OS_DATABASE__CONNECTION
                   value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: fernet-rotate
               resources:
@@ -622,7 +667,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: keystone-conf-cb7a64f22fec
+                      name: keystone-conf-77f054bbf623
             - name: programs
               projected:
                 sources:
@@ -681,7 +726,18 @@ spec:
                       name: keystone-database
                 - name: OS_DATABASE__CONNECTION
                   value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-              image: genestack.local/openstack:2024.1
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+                - name: PYTHONPATH
+                  value: /programs
+                - name: OS_CACHE__PROXIES
+                  value: keystone_cache.Login
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: trust-flush
               resources:
@@ -708,6 +764,9 @@ spec:
                   readOnly: true
                 - mountPath: /etc/keystone-keys/fernet
                   name: fernet-keys
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
                   readOnly: true
                 - mountPath: /var/lib/keystone
                   name: state
@@ -745,7 +804,18 @@ spec:
                       name: keystone-database
                 - name: OS_DATABASE__CONNECTION
                   value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-              image: genestack.local/openstack:2024.1
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+                - name: PYTHONPATH
+                  value: /programs
+                - name: OS_CACHE__PROXIES
+                  value: keystone_cache.Login
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -772,6 +842,9 @@ spec:
                   readOnly: true
                 - mountPath: /etc/keystone-keys/fernet
                   name: fernet-keys
+                  readOnly: true
+                - mountPath: /programs
+                  name: programs
                   readOnly: true
                 - mountPath: /var/lib/keystone
                   name: state
@@ -801,7 +874,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: keystone-conf-cb7a64f22fec
+                      name: keystone-conf-77f054bbf623
             - name: credential-keys
               secret:
                 defaultMode: 288
@@ -810,6 +883,11 @@ spec:
               secret:
                 defaultMode: 288
                 secretName: keystone-fernet-keys
+            - name: programs
+              projected:
+                sources:
+                  - configMap:
+                      name: keystone-trust-flush-programs-6e50ed3015b5
             - emptyDir: {}
               name: state
   schedule: 20 3 * * *
@@ -817,7 +895,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-bootstrap-70be319b7ab8
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-bootstrap-a60248e7e2aa
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -829,7 +907,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-bootstrap-70be319b7ab8
+  name: keystone-bootstrap-a60248e7e2aa
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -845,6 +923,7 @@ spec:
         genestack.io/options: e3b0c44298fc
         genestack.io/secret-keystone-admin: [unknown]
         genestack.io/secret-keystone-database: [unknown]
+        genestack.io/secret-token-cache-login: [unknown]
       labels:
         app.kubernetes.io/component: bootstrap
         app.kubernetes.io/instance: keystone
@@ -879,7 +958,18 @@ spec:
               value: http://keystone-api.openstack.svc:5000/v3
             - name: OS_BOOTSTRAP_PUBLIC_URL
               value: https://identity.genestack.test/v3
-          image: genestack.local/openstack:2024.1
+            - name: TOKEN_CACHE
+              value: token-cache.openstack.svc
+            - name: TOKEN_CACHE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: token-cache-login
+            - name: PYTHONPATH
+              value: /programs
+            - name: OS_CACHE__PROXIES
+              value: keystone_cache.Login
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: bootstrap
           resources:
@@ -959,7 +1049,18 @@ spec:
               value: http://keystone-api.openstack.svc:5000/v3
             - name: OS_BOOTSTRAP_PUBLIC_URL
               value: https://identity.genestack.test/v3
-          image: genestack.local/openstack:2024.1
+            - name: TOKEN_CACHE
+              value: token-cache.openstack.svc
+            - name: TOKEN_CACHE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: token-cache-login
+            - name: PYTHONPATH
+              value: /programs
+            - name: OS_CACHE__PROXIES
+              value: keystone_cache.Login
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1032,11 +1133,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-bootstrap-py-71ee6b9e967c
+                  name: keystone-bootstrap-programs-5141ca2708f5
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-1b48345f55d1
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-credential-setup-828939e30dbf
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1048,7 +1149,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-credential-setup-1b48345f55d1
+  name: keystone-credential-setup-828939e30dbf
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1085,7 +1186,7 @@ spec:
                   name: keystone-database
             - name: OS_DATABASE__CONNECTION
               value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: credential-setup
           resources:
@@ -1149,7 +1250,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-contract-ee63ec52962a
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-contract-b05679762e5f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1161,7 +1262,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-db-contract-ee63ec52962a
+  name: keystone-db-contract-b05679762e5f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1196,7 +1297,7 @@ spec:
                   name: keystone-database
             - name: OS_DATABASE__CONNECTION
               value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: db-contract
           resources:
@@ -1254,7 +1355,7 @@ spec:
                   name: keystone-database
             - name: OS_DATABASE__CONNECTION
               value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1309,7 +1410,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-sync-c4c110b7c771
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-db-sync-ec9ad0ee14ce
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1321,7 +1422,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-db-sync-c4c110b7c771
+  name: keystone-db-sync-ec9ad0ee14ce
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1356,7 +1457,7 @@ spec:
                   name: keystone-database
             - name: OS_DATABASE__CONNECTION
               value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -1414,7 +1515,7 @@ spec:
                   name: keystone-database
             - name: OS_DATABASE__CONNECTION
               value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1469,7 +1570,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-e243daf912bd
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-deregister-aa40c0d07cda
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1481,7 +1582,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-deregister-e243daf912bd
+  name: keystone-deregister-aa40c0d07cda
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1536,7 +1637,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: keystone-admin
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: deregister
           resources:
@@ -1604,7 +1705,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: keystone-admin
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1667,7 +1768,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-fernet-setup-c97ac8f4dd72
+# kubernetes:batch/v1:Job keystone-chart/Job/openstack/keystone-fernet-setup-078a6726bc3c
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1679,7 +1780,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-fernet-setup-c97ac8f4dd72
+  name: keystone-fernet-setup-078a6726bc3c
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1716,7 +1817,7 @@ spec:
                   name: keystone-database
             - name: OS_DATABASE__CONNECTION
               value: mysql+pymysql://keystone:$(DATABASE_PASSWORD)@database.openstack.svc:3306/keystone?charset=utf8mb4
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: fernet-setup
           resources:
@@ -1780,9 +1881,40 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-cecae14401ac
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-6d1118ea80cc
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -1794,6 +1926,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -1818,41 +1951,97 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
-  keystone_api.py: |
-    """Keystone 2024.1 for uWSGI, where only services and administrators may call /v3/ec2tokens and /v3/s3tokens.
+  cache_login.py: |
+    """Logs connections in to the token cache, because neither python-memcached nor pymemcache can send a password.
 
-    Otherwise anybody who holds a signed request, such as a presigned S3 URL, can exchange it for the signer's token. Later releases
-    require the same roles: https://security.openstack.org/ossa/OSSA-2025-002.html
+    The environment has the DNS name of the cache's Service (TOKEN_CACHE), the password (TOKEN_CACHE_PASSWORD) and, with TLS, the
+    file of the CA (TOKEN_CACHE_CA). The protocol is under "Authentication" in
+    https://github.com/memcached/memcached/blob/1.6.38/doc/protocol.txt
     """
 
-    from typing import Any
+    import os
+    import socket
+    import ssl
 
-    import flask
-    from keystone import exception
-    from keystone.common.context import REQUEST_CONTEXT_ENV
+
+    def log_in(connection: socket.socket, host: str) -> socket.socket:
+        """Returns the connection to use from now on, which is the same one for a host of any other cache. Raises OSError."""
+        service = host.partition(".")[2]
+        if service != os.environ.get("TOKEN_CACHE"):
+            return connection
+        # Otherwise the login would wait 40 ms for the acknowledgment of the TLS handshake.
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if ca_file := os.environ.get("TOKEN_CACHE_CA"):
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.load_verify_locations(ca_file)
+            connection = context.wrap_socket(connection, server_hostname=service)
+        credentials = f"client {os.environ['TOKEN_CACHE_PASSWORD']}".encode()
+        connection.sendall(b"set login 0 0 %d\r\n%s\r\n" % (len(credentials), credentials))
+        with connection.makefile("rb") as responses:
+            response = responses.readline()
+        if response != b"STORED\r\n":
+            connection.close()
+            raise ConnectionError(f"memcached at {host} refused the login: {response!r}")
+        return connection
+  keystone_cache.py: |
+    """Makes python-memcached log in to the token cache.
+
+    The option [cache] proxies names a class of this module, so that the API and every keystone-manage command import it.
+    """
+
+    import socket
+
+    import memcache
+    from cache_login import log_in
+    from dogpile.cache.proxy import ProxyBackend
+
+    get_socket = memcache._Host._get_socket
+
+
+    def get_logged_in_socket(host: memcache._Host) -> socket.socket | None:
+        previous = host.socket
+        connection = get_socket(host)
+        if connection is None or connection is previous:
+            return connection
+        try:
+            host.socket = log_in(connection, host.ip)
+        except OSError as error:
+            host.mark_dead(f"login: {error}")
+        return host.socket
+
+
+    memcache._Host._get_socket = get_logged_in_socket
+
+
+    class Login(ProxyBackend):
+        """Passes every call on."""
+  keystone_totp.py: |
+    """Keystone for uWSGI, where a TOTP code alone is not enough to log in.
+
+    Keystone accepts any single method for a user without MFA rules, and does not count wrong codes. Such a user would be
+    protected by six digits from the moment that a TOTP credential is created.
+    """
+
+    from collections.abc import Iterable
+
+    from keystone.auth.core import UserMFARulesValidator
     from keystone.server import wsgi
 
-    application = wsgi.initialize_public_application()
-
-    # After the application, which loads the configuration that the API's modules read.
-    from keystone.api._shared.EC2_S3_Resource import ResourceBase
-
-    verify_signature = ResourceBase.handle_authenticate
+    meets_rules = UserMFARulesValidator.check_auth_methods_against_rules
 
 
-    def verify_for_services(resource: ResourceBase) -> Any:
-        context = flask.request.environ[REQUEST_CONTEXT_ENV]
-        if not context.authenticated:
-            raise exception.Unauthorized()
-        if not {"admin", "service"} & {role.lower() for role in context.roles}:
-            raise exception.Forbidden()
-        return verify_signature(resource)
+    def is_sufficient(user_id: str, auth_methods: Iterable[str]) -> bool:
+        return set(auth_methods) != {"totp"} and meets_rules(user_id, auth_methods)
 
 
-    ResourceBase.handle_authenticate = verify_for_services
+    UserMFARulesValidator.check_auth_methods_against_rules = staticmethod(is_sufficient)
+
+    load = wsgi.initialize_public_application
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -1862,15 +2051,40 @@ data:
     # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
     established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
     while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  ossa_2026_015_keys.py: |
+    """Refuses a request with two spellings of one attribute, such as `user_id` and `user-id`.
+
+    Keystone checks its policy against one, then replaces hyphens and colons, and stores the other. Any user could thus create a
+    credential, such as a TOTP secret, for an administrator. OSSA-2026-015 describes that result, but its fix leaves this path open.
+    """
+
+    from typing import Any
+
+    from advisories import Function, around
+
+
+    @around("keystone.server.flask.common", "ResourceBase._normalize_dict")
+    def refuse_duplicates(normalize: Function, attributes: dict[str, Any]) -> dict[str, Any]:
+        from keystone import exception
+
+        normalized = normalize(attributes)
+        if len(normalized) < len(attributes):
+            raise exception.ValidationError(message="Two attributes differ only in hyphens, colons or underscores. Remove one of them.")
+        return normalized
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1879,15 +2093,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -1896,23 +2125,190 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -2007,10 +2403,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-api-programs-cecae14401ac
+  name: keystone-api-programs-6d1118ea80cc
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-py-71ee6b9e967c
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-programs-5141ca2708f5
 apiVersion: v1
 data:
   bootstrap.py: |
@@ -2105,6 +2501,70 @@ data:
         # Where the command looks for it.
         bootstrap.Bootstrapper = Bootstrapper
         cli.main(["keystone-manage", "bootstrap"])
+  cache_login.py: |
+    """Logs connections in to the token cache, because neither python-memcached nor pymemcache can send a password.
+
+    The environment has the DNS name of the cache's Service (TOKEN_CACHE), the password (TOKEN_CACHE_PASSWORD) and, with TLS, the
+    file of the CA (TOKEN_CACHE_CA). The protocol is under "Authentication" in
+    https://github.com/memcached/memcached/blob/1.6.38/doc/protocol.txt
+    """
+
+    import os
+    import socket
+    import ssl
+
+
+    def log_in(connection: socket.socket, host: str) -> socket.socket:
+        """Returns the connection to use from now on, which is the same one for a host of any other cache. Raises OSError."""
+        service = host.partition(".")[2]
+        if service != os.environ.get("TOKEN_CACHE"):
+            return connection
+        # Otherwise the login would wait 40 ms for the acknowledgment of the TLS handshake.
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if ca_file := os.environ.get("TOKEN_CACHE_CA"):
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.load_verify_locations(ca_file)
+            connection = context.wrap_socket(connection, server_hostname=service)
+        credentials = f"client {os.environ['TOKEN_CACHE_PASSWORD']}".encode()
+        connection.sendall(b"set login 0 0 %d\r\n%s\r\n" % (len(credentials), credentials))
+        with connection.makefile("rb") as responses:
+            response = responses.readline()
+        if response != b"STORED\r\n":
+            connection.close()
+            raise ConnectionError(f"memcached at {host} refused the login: {response!r}")
+        return connection
+  keystone_cache.py: |
+    """Makes python-memcached log in to the token cache.
+
+    The option [cache] proxies names a class of this module, so that the API and every keystone-manage command import it.
+    """
+
+    import socket
+
+    import memcache
+    from cache_login import log_in
+    from dogpile.cache.proxy import ProxyBackend
+
+    get_socket = memcache._Host._get_socket
+
+
+    def get_logged_in_socket(host: memcache._Host) -> socket.socket | None:
+        previous = host.socket
+        connection = get_socket(host)
+        if connection is None or connection is previous:
+            return connection
+        try:
+            host.socket = log_in(connection, host.ip)
+        except OSError as error:
+            host.mark_dead(f"login: {error}")
+        return host.socket
+
+
+    memcache._Host._get_socket = get_logged_in_socket
+
+
+    class Login(ProxyBackend):
+        """Passes every call on."""
 immutable: true
 kind: ConfigMap
 metadata:
@@ -2114,10 +2574,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-bootstrap-py-71ee6b9e967c
+  name: keystone-bootstrap-programs-5141ca2708f5
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-conf-cb7a64f22fec
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-conf-77f054bbf623
 apiVersion: v1
 data:
   keystone.conf: |
@@ -2134,7 +2594,7 @@ data:
     [cache]
     enabled = true
     backend = oslo_cache.memcache_pool
-    memcache_servers = cache-0.cache.openstack.svc:11211
+    memcache_servers = token-cache-0.token-cache.openstack.svc:11211
     memcache_dead_retry = 30
 
     [oslo_middleware]
@@ -2143,6 +2603,13 @@ data:
     [identity]
     max_password_length = 72
     password_hash_rounds = 10
+
+    [auth]
+    methods = external,password,token,oauth1,mapped,application_credential,totp
+
+    [security_compliance]
+    lockout_failure_attempts = 10
+    lockout_duration = 300
 
     [token]
     provider = fernet
@@ -2166,7 +2633,242 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-conf-cb7a64f22fec
+  name: keystone-conf-77f054bbf623
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-credential-rotate-programs-f2d50fe72c65
+apiVersion: v1
+data:
+  cache_login.py: |
+    """Logs connections in to the token cache, because neither python-memcached nor pymemcache can send a password.
+
+    The environment has the DNS name of the cache's Service (TOKEN_CACHE), the password (TOKEN_CACHE_PASSWORD) and, with TLS, the
+    file of the CA (TOKEN_CACHE_CA). The protocol is under "Authentication" in
+    https://github.com/memcached/memcached/blob/1.6.38/doc/protocol.txt
+    """
+
+    import os
+    import socket
+    import ssl
+
+
+    def log_in(connection: socket.socket, host: str) -> socket.socket:
+        """Returns the connection to use from now on, which is the same one for a host of any other cache. Raises OSError."""
+        service = host.partition(".")[2]
+        if service != os.environ.get("TOKEN_CACHE"):
+            return connection
+        # Otherwise the login would wait 40 ms for the acknowledgment of the TLS handshake.
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if ca_file := os.environ.get("TOKEN_CACHE_CA"):
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.load_verify_locations(ca_file)
+            connection = context.wrap_socket(connection, server_hostname=service)
+        credentials = f"client {os.environ['TOKEN_CACHE_PASSWORD']}".encode()
+        connection.sendall(b"set login 0 0 %d\r\n%s\r\n" % (len(credentials), credentials))
+        with connection.makefile("rb") as responses:
+            response = responses.readline()
+        if response != b"STORED\r\n":
+            connection.close()
+            raise ConnectionError(f"memcached at {host} refused the login: {response!r}")
+        return connection
+  keys.py: |
+    """Makes and rotates the keys in a Secret. What is there already is never made anew: it has encrypted something.
+
+    Keystone reads one as a folder of files named 0, 1, 2, ... As in Keystone's own repositories, 0 is the staged key, the
+    highest number the primary one, with which Keystone encrypts, and those between may still decrypt. A key is staged one
+    period before it becomes primary, so that every server has it by then.
+    https://docs.openstack.org/keystone/latest/admin/fernet-token-faq.html
+
+    Usage: keys.py setup|rotate SECRET MAX_ACTIVE_KEYS
+           keys.py fill SECRET NAME TEXT   puts a text there; {fernet} in it becomes a key, {hex} 32 random characters,
+                                           {identity} a private key and its certificate, which vouches for itself
+    """
+
+    import base64
+    import os
+    import secrets
+    import subprocess
+    import sys
+
+    import kubernetes_api
+
+
+    def new_key():
+        """A key as cryptography.fernet.Fernet.generate_key() makes it."""
+        return base64.urlsafe_b64encode(os.urandom(32))
+
+
+    def new_identity():
+        """For those who trust whoever has the same one: no authority signs it, and it does not end."""
+        command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 36500 -keyout - -out -"
+        made = subprocess.run([*command.split(), "-subj", "/CN=genestack"], check=True, capture_output=True, text=True)
+        return made.stdout
+
+
+    class Made(dict):
+        """What a text asks for, made when it does."""
+
+        makers = {"fernet": lambda: new_key().decode(), "hex": lambda: secrets.token_hex(16), "identity": new_identity}
+
+        def __missing__(self, name):
+            return self.makers[name]()
+
+
+    def rotate(keys, max_active_keys):
+        """The keys (number -> key) after one rotation: staged becomes primary, the oldest ones go."""
+        rotated = {number: key for number, key in keys.items() if number != 0}
+        rotated[max(keys) + 1] = keys[0]
+        newest = sorted(rotated)[-(max_active_keys - 1) :]
+        return {0: new_key(), **{number: rotated[number] for number in newest}}
+
+
+    def call(secret, patch=None):
+        """Reads a Secret of the pod's namespace, or changes it."""
+        return kubernetes_api.call(f"/api/v1/namespaces/{kubernetes_api.read('namespace')}/secrets/{secret}", patch)
+
+
+    def read(secret):
+        """The Secret, and its data (name -> bytes)."""
+        found = call(secret)
+        return found, {name: base64.b64decode(value) for name, value in (found.get("data") or {}).items()}
+
+
+    def patch_of(found, data):
+        """A merge patch to the given data (name -> bytes); it fails where someone else changed the Secret meanwhile."""
+        encoded = {name: base64.b64encode(value).decode() for name, value in data.items()}
+        gone = {name: None for name in found.get("data") or {} if name not in encoded}
+        return {"metadata": {"resourceVersion": found["metadata"]["resourceVersion"]}, "data": {**gone, **encoded}}
+
+
+    def fill(secret, name, text):
+        found, data = read(secret)
+        if name in data:
+            print(f"{secret}: has {name}, nothing to do")
+            return
+        made = text.format_map(Made())
+        call(secret, patch_of(found, {**data, name: made.encode()}))
+        print(f"{secret}: made {name}")
+
+
+    def change_keys(action, secret, max_active_keys):
+        found, data = read(secret)
+        keys = {int(name): key for name, key in data.items()}
+        if action == "setup" and keys:
+            print(f"{secret}: has {len(keys)} keys, nothing to do")
+            return
+        if action == "rotate" and not keys:
+            sys.exit(f"{secret}: has no keys to rotate")
+        keys = {0: new_key(), 1: new_key()} if action == "setup" else rotate(keys, max_active_keys)
+        call(secret, patch_of(found, {str(number): key for number, key in keys.items()}))
+        print(f"{secret}: keys {', '.join(map(str, sorted(keys)))}")
+
+
+    def main(action, secret, *arguments):
+        if action == "fill":
+            fill(secret, *arguments)
+        else:
+            change_keys(action, secret, int(arguments[0]))
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+  keystone_cache.py: |
+    """Makes python-memcached log in to the token cache.
+
+    The option [cache] proxies names a class of this module, so that the API and every keystone-manage command import it.
+    """
+
+    import socket
+
+    import memcache
+    from cache_login import log_in
+    from dogpile.cache.proxy import ProxyBackend
+
+    get_socket = memcache._Host._get_socket
+
+
+    def get_logged_in_socket(host: memcache._Host) -> socket.socket | None:
+        previous = host.socket
+        connection = get_socket(host)
+        if connection is None or connection is previous:
+            return connection
+        try:
+            host.socket = log_in(connection, host.ip)
+        except OSError as error:
+            host.mark_dead(f"login: {error}")
+        return host.socket
+
+
+    memcache._Host._get_socket = get_logged_in_socket
+
+
+    class Login(ProxyBackend):
+        """Passes every call on."""
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: keystone
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: keystone
+    app.kubernetes.io/part-of: genestack
+  name: keystone-credential-rotate-programs-f2d50fe72c65
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-deregister-programs-58722e6c4360
@@ -2538,7 +3240,7 @@ data:
     [cache]
     enabled = true
     backend = oslo_cache.memcache_pool
-    memcache_servers = cache-0.cache.openstack.svc:11211
+    memcache_servers = token-cache-0.token-cache.openstack.svc:11211
     memcache_dead_retry = 30
 
     [oslo_middleware]
@@ -2547,6 +3249,13 @@ data:
     [identity]
     max_password_length = 72
     password_hash_rounds = 10
+
+    [auth]
+    methods = external,password,token,oauth1,mapped,application_credential,totp
+
+    [security_compliance]
+    lockout_failure_attempts = 10
+    lockout_duration = 300
 
     [token]
     provider = fernet
@@ -2570,6 +3279,85 @@ metadata:
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
   name: keystone-job-config
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-trust-flush-programs-6e50ed3015b5
+apiVersion: v1
+data:
+  cache_login.py: |
+    """Logs connections in to the token cache, because neither python-memcached nor pymemcache can send a password.
+
+    The environment has the DNS name of the cache's Service (TOKEN_CACHE), the password (TOKEN_CACHE_PASSWORD) and, with TLS, the
+    file of the CA (TOKEN_CACHE_CA). The protocol is under "Authentication" in
+    https://github.com/memcached/memcached/blob/1.6.38/doc/protocol.txt
+    """
+
+    import os
+    import socket
+    import ssl
+
+
+    def log_in(connection: socket.socket, host: str) -> socket.socket:
+        """Returns the connection to use from now on, which is the same one for a host of any other cache. Raises OSError."""
+        service = host.partition(".")[2]
+        if service != os.environ.get("TOKEN_CACHE"):
+            return connection
+        # Otherwise the login would wait 40 ms for the acknowledgment of the TLS handshake.
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if ca_file := os.environ.get("TOKEN_CACHE_CA"):
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.load_verify_locations(ca_file)
+            connection = context.wrap_socket(connection, server_hostname=service)
+        credentials = f"client {os.environ['TOKEN_CACHE_PASSWORD']}".encode()
+        connection.sendall(b"set login 0 0 %d\r\n%s\r\n" % (len(credentials), credentials))
+        with connection.makefile("rb") as responses:
+            response = responses.readline()
+        if response != b"STORED\r\n":
+            connection.close()
+            raise ConnectionError(f"memcached at {host} refused the login: {response!r}")
+        return connection
+  keystone_cache.py: |
+    """Makes python-memcached log in to the token cache.
+
+    The option [cache] proxies names a class of this module, so that the API and every keystone-manage command import it.
+    """
+
+    import socket
+
+    import memcache
+    from cache_login import log_in
+    from dogpile.cache.proxy import ProxyBackend
+
+    get_socket = memcache._Host._get_socket
+
+
+    def get_logged_in_socket(host: memcache._Host) -> socket.socket | None:
+        previous = host.socket
+        connection = get_socket(host)
+        if connection is None or connection is previous:
+            return connection
+        try:
+            host.socket = log_in(connection, host.ip)
+        except OSError as error:
+            host.mark_dead(f"login: {error}")
+        return host.socket
+
+
+    memcache._Host._get_socket = get_logged_in_socket
+
+
+    class Login(ProxyBackend):
+        """Passes every call on."""
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: keystone
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: keystone
+    app.kubernetes.io/part-of: genestack
+  name: keystone-trust-flush-programs-6e50ed3015b5
   namespace: openstack
 ---
 # kubernetes:core/v1:Service keystone-chart/Service/openstack/keystone-api
@@ -2767,44 +3555,6 @@ spec:
   policyTypes:
     - Ingress
 ---
-# kubernetes:networking.k8s.io/v1:NetworkPolicy keystone-chart/NetworkPolicy/openstack/keystone-cache
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  labels:
-    app.kubernetes.io/component: cache
-    app.kubernetes.io/instance: keystone
-    app.kubernetes.io/managed-by: pulumi
-    app.kubernetes.io/name: keystone
-    app.kubernetes.io/part-of: genestack
-  name: keystone-cache
-  namespace: openstack
-spec:
-  ingress:
-    - from:
-        - podSelector:
-            matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values:
-                  - api
-                  - db-sync
-                  - fernet-setup
-                  - credential-setup
-                  - bootstrap
-                  - db-contract
-                  - deregister
-                  - trust-flush
-                  - fernet-rotate
-                  - credential-rotate
-            matchLabels:
-              app.kubernetes.io/name: keystone
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/instance: cache
-  policyTypes:
-    - Ingress
----
 # kubernetes:networking.k8s.io/v1:NetworkPolicy keystone-chart/NetworkPolicy/openstack/keystone-credential-rotate-kubernetes
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -2912,6 +3662,38 @@ spec:
       app.kubernetes.io/name: keystone
   policyTypes:
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy keystone-chart/NetworkPolicy/openstack/keystone-token-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: token-cache
+    app.kubernetes.io/instance: keystone
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: keystone
+    app.kubernetes.io/part-of: genestack
+  name: keystone-token-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - api
+                  - bootstrap
+                  - trust-flush
+                  - credential-rotate
+            matchLabels:
+              app.kubernetes.io/name: keystone
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: token-cache
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:policy/v1:PodDisruptionBudget keystone-chart/PodDisruptionBudget/openstack/keystone-api
 apiVersion: policy/v1

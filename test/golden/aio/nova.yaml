@@ -100,7 +100,7 @@ spec:
               value: cluster.local
             - name: OS_CACHE__MEMCACHE_SERVERS
               value: cache-proxy.openstack.svc:11211
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -257,7 +257,7 @@ spec:
               value: cluster.local
             - name: OS_CACHE__MEMCACHE_SERVERS
               value: cache-proxy.openstack.svc:11211
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: libvirt
           resources:
@@ -372,7 +372,7 @@ spec:
               value: cluster.local
             - name: OS_CACHE__MEMCACHE_SERVERS
               value: cache-proxy.openstack.svc:11211
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: node-identity
           resources:
@@ -442,7 +442,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-5fe3d990d9e7
+                  name: nova-conf-4c10fe8f70d0
               - configMap:
                   name: nova-compute-conf-1002300cf124
         - hostPath:
@@ -489,7 +489,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-d3ee0574c85d
+                  name: nova-compute-programs-af5c3ec3b322
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -901,7 +901,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
-            - --set=application=nova.api.openstack.compute.wsgi:init_application
+            - --set=application=nova_api:application=
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -954,13 +954,15 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
             - name: OS_DEFAULT__HOST
               value: nova-api
             - name: OS_NOVA_CONFIG_FILES
               value: /var/lib/openstack/etc/nova/api-paste.ini;/etc/nova/nova.conf;/etc/nova/nova-api.conf
             - name: OS_OSLO_MESSAGING_RABBIT__HEARTBEAT_IN_PTHREAD
               value: "true"
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -1037,7 +1039,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 8774; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 8774
@@ -1047,7 +1049,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -1113,14 +1115,16 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-5fe3d990d9e7
+                  name: nova-conf-4c10fe8f70d0
               - configMap:
                   name: nova-api-conf-ce5838ed5f2c
+              - configMap:
+                  name: nova-policy-yaml-a649f1fc721c
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-0ad1174fd44d
+                  name: nova-api-programs-785eecccbfab
         - emptyDir: {}
           name: state
 ---
@@ -1183,7 +1187,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
-            - --set=application=nova.api.metadata.wsgi:init_application
+            - --set=application=nova.wsgi.metadata:application=
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -1247,7 +1251,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: neutron-metadata
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -1324,7 +1328,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 8775; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 8775
@@ -1334,7 +1338,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -1400,14 +1404,14 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-5fe3d990d9e7
+                  name: nova-conf-4c10fe8f70d0
               - configMap:
                   name: nova-api-conf-ce5838ed5f2c
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-0ad1174fd44d
+                  name: nova-metadata-programs-aeb07a617aa3
         - emptyDir: {}
           name: state
 ---
@@ -1479,7 +1483,7 @@ spec:
               value: "false"
             - name: OS_DEFAULT__DEFAULT_LOG_LEVELS
               value: nova.console.websocketproxy=WARN,amqp=WARN,sqlalchemy=WARN,stevedore=WARN
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -1583,7 +1587,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-5fe3d990d9e7
+                  name: nova-conf-4c10fe8f70d0
         - emptyDir: {}
           name: state
         - name: vencrypt
@@ -1597,6 +1601,153 @@ spec:
               - key: vnc-ca.crt
                 path: vnc-ca.crt
             secretName: nova-node-certificates
+---
+# kubernetes:apps/v1:Deployment nova-chart/Deployment/openstack/nova-scale-down-guard
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-scale-down-guard
+  namespace: openstack
+spec:
+  progressDeadlineSeconds: 900
+  replicas: 1
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: scale-down-guard
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: scale-down-guard
+        app.kubernetes.io/instance: nova
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: nova
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/scale_down_guard.py
+            - cluster-autoscaler.kubernetes.io/scale-down-disabled
+            - ""
+          image: genestack.local/openstack:2026.1
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - sh
+                - -c
+                - test -n "$(find /tmp/tried -mmin -5)"
+            failureThreshold: 3
+            periodSeconds: 60
+            timeoutSeconds: 20
+          name: scale-down-guard
+          readinessProbe:
+            exec:
+              command:
+                - sh
+                - -c
+                - test -n "$(find /tmp/annotated -mmin -2)"
+            failureThreshold: 2
+            periodSeconds: 30
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            exec:
+              command:
+                - sh
+                - -c
+                - test -n "$(find /tmp/annotated -mmin -2)"
+            failureThreshold: 30
+            periodSeconds: 10
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: nova-scale-down-guard
+      terminationGracePeriodSeconds: 60
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: scale-down-guard
+              app.kubernetes.io/instance: nova
+              app.kubernetes.io/name: nova
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: scale-down-guard
+              app.kubernetes.io/instance: nova
+              app.kubernetes.io/name: nova
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: nova-scale-down-guard-programs-9c2fe43d3a1a
+        - emptyDir: {}
+          name: state
 ---
 # kubernetes:apps/v1:StatefulSet nova-chart/StatefulSet/openstack/nova-conductor
 apiVersion: apps/v1
@@ -1702,7 +1853,7 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -1855,7 +2006,7 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: placement
           resources:
@@ -1918,7 +2069,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-5fe3d990d9e7
+                  name: nova-conf-4c10fe8f70d0
         - name: programs
           projected:
             sources:
@@ -2037,7 +2188,7 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -2190,7 +2341,7 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: placement
           resources:
@@ -2253,7 +2404,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-5fe3d990d9e7
+                  name: nova-conf-4c10fe8f70d0
               - configMap:
                   name: nova-scheduler-conf-5fd39041693f
         - name: programs
@@ -2484,7 +2635,7 @@ spec:
                     secretKeyRef:
                       key: password
                       name: nova-keystone
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: archive
               resources:
@@ -2586,7 +2737,7 @@ spec:
                     secretKeyRef:
                       key: password
                       name: nova-keystone
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -2636,7 +2787,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-5fe3d990d9e7
+                      name: nova-conf-4c10fe8f70d0
             - emptyDir: {}
               name: state
   schedule: 17 3 * * *
@@ -2730,7 +2881,7 @@ spec:
                     secretKeyRef:
                       key: password
                       name: nova-keystone
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: service-clean
               resources:
@@ -2827,7 +2978,7 @@ spec:
                     secretKeyRef:
                       key: password
                       name: nova-keystone
-              image: genestack.local/openstack:2024.1
+              image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -2880,7 +3031,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-5fe3d990d9e7
+                      name: nova-conf-4c10fe8f70d0
             - name: programs
               projected:
                 sources:
@@ -2893,7 +3044,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-328eb7b84e4b
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-86899000288a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2905,7 +3056,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-db-sync-328eb7b84e4b
+  name: nova-api-db-sync-86899000288a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -2986,7 +3137,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: api-db-sync
           resources:
@@ -3088,7 +3239,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -3143,7 +3294,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-6a3a1f9728d2
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-8695019c2f62
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3155,7 +3306,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-cells-6a3a1f9728d2
+  name: nova-cells-8695019c2f62
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3236,7 +3387,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: cells
           resources:
@@ -3341,7 +3492,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -3404,7 +3555,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-9a24f7462e0e
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-be373ccd0ebf
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3416,7 +3567,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-db-sync-9a24f7462e0e
+  name: nova-db-sync-be373ccd0ebf
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3497,7 +3648,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -3599,7 +3750,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -3654,7 +3805,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-2d701485f287
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-085ee7ce1889
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3666,7 +3817,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-discover-hosts-2d701485f287
+  name: nova-discover-hosts-085ee7ce1889
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3749,7 +3900,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: discover-hosts
           resources:
@@ -3851,7 +4002,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -3906,7 +4057,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-2010ab2a2bad
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-19d533886438
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3918,7 +4069,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-flavors-2010ab2a2bad
+  name: nova-flavors-19d533886438
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4002,7 +4153,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: flavors
           resources:
@@ -4107,7 +4258,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -4170,7 +4321,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-node-certificates-73c5b9d2e0fb
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-node-certificates-8f9b77492f56
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4182,7 +4333,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-node-certificates-73c5b9d2e0fb
+  name: nova-node-certificates-8f9b77492f56
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4213,7 +4364,7 @@ spec:
           env:
             - name: CLUSTER_DOMAIN
               value: cluster.local
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: node-certificates
           resources:
@@ -4277,7 +4428,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-2e6060158c5f
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-ba51b9f8d081
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4289,7 +4440,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-online-migrations-2e6060158c5f
+  name: nova-online-migrations-ba51b9f8d081
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4370,7 +4521,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: online-migrations
           resources:
@@ -4472,7 +4623,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -4527,7 +4678,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-bbb87677f397
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-8542cac5dabb
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4539,7 +4690,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-bbb87677f397
+  name: nova-register-8542cac5dabb
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4579,7 +4730,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -4640,7 +4791,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -4691,6 +4842,272 @@ spec:
               - configMap:
                   name: nova-register-programs-baff5545cee1
 ---
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-upgrade-check-8b0d3a67848a
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-upgrade-check-8b0d3a67848a
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-nova-database: [unknown]
+        genestack.io/secret-nova-keystone: [unknown]
+        genestack.io/secret-nova-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: upgrade-check
+        app.kubernetes.io/instance: nova
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: nova
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/upgrade_check.py
+            - "2026.1"
+            - genestack.local/openstack:2026.1
+            - nova-api
+            - /var/lib/openstack/bin/nova-status
+            - upgrade
+            - check
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: genestack.local/openstack:2026.1
+          imagePullPolicy: IfNotPresent
+          name: upgrade-check
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova_api?charset=utf8mb4
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database.openstack.svc:3306/nova?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+          image: genestack.local/openstack:2026.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: nova-upgrade-check
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: nova-job-config
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: nova-upgrade-check-programs-1647df25b1d1
+        - emptyDir: {}
+          name: state
+---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-ce5838ed5f2c
 apiVersion: v1
 data:
@@ -4709,9 +5126,40 @@ metadata:
   name: nova-api-conf-ce5838ed5f2c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-0ad1174fd44d
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-785eecccbfab
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -4723,6 +5171,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -4747,6 +5196,8 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
@@ -4759,15 +5210,95 @@ data:
     # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
     established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
     while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  nova_api.py: |
+    """Nova's API for uWSGI, which reads each cell's database from the read replicas.
+
+    Nova gives every cell the same [database] slave_connection, so it would read cell1's rows as those of cell0. That option therefore
+    stays unset, and each cell gets the reader options of [api_database] with its own database name.
+    """
+
+    import importlib
+    from typing import Any
+    from urllib.parse import urlsplit
+
+    # First, because it monkey-patches the standard library.
+    application = importlib.import_module("nova.wsgi.osapi_compute").application
+
+    from nova import context
+    from nova.db.main import api
+
+    upstream_options = api._get_db_conf
+
+
+    def cell_options(group: Any, connection: str | None = None) -> dict[str, Any]:
+        options = upstream_options(group, connection)
+        shared = api.CONF.api_database
+        cell = urlsplit(options["connection"])
+        # A cell that an operator has added may be on another server.
+        if not shared.slave_connection or cell.netloc != urlsplit(shared.connection).netloc:
+            return options
+        return options | {
+            "slave_connection": cell._replace(netloc=urlsplit(shared.slave_connection).netloc).geturl(),
+            "synchronous_reader": shared.synchronous_reader,
+            "mysql_wsrep_sync_wait": shared.mysql_wsrep_sync_wait | (group.mysql_wsrep_sync_wait or 0),
+        }
+
+
+    api._get_db_conf = cell_options
+    # The application has connected to the cells while it started.
+    context.CELL_CACHE.clear()
+  ossa_2026_055.py: |
+    """Forgets how to reach the volumes that a rebuild has disconnected, before the reimaging of the boot volume can fail.
+
+    After a failure, a hard reboot would use their old device paths, which may by then belong to another project's volumes:
+    https://security.openstack.org/ossa/OSSA-2026-055.html
+    """
+
+    from typing import Any
+
+    from advisories import Function, around
+
+
+    def forget_connection(mapping: Any) -> None:
+        mapping.connection_info = None
+        mapping.save()
+
+
+    @around("nova.compute.manager", "ComputeManager._rebuild_volume_backed_instance")
+    def forget_data_volumes(reimage: Function, context: Any, instance: Any, mappings: Any, *arguments: Any) -> None:
+        """Nova has detached the data volumes by now."""
+        for mapping in mappings:
+            if mapping.is_volume and not mapping.is_root:
+                forget_connection(mapping)
+        reimage(context, instance, mappings, *arguments)
+
+
+    @around("nova.compute.manager", "ComputeManager._detach_root_volume")
+    def forget_boot_volume(detach: Function, context: Any, instance: Any, mapping: Any) -> None:
+        if mapping.connection_info:
+            detach(context, instance, mapping)
+            forget_connection(mapping)
+
+
+    @around("nova.virt.block_device", "DriverVolumeBlockDevice.driver_detach")
+    def skip_forgotten(detach: Function, *arguments: Any, **options: Any) -> None:
+        """Lets the user repeat a failed rebuild, which detaches the data volumes again."""
+        if detach.__self__["connection_info"]:
+            detach(*arguments, **options)
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -4776,15 +5307,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -4793,23 +5339,190 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -4904,7 +5617,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-0ad1174fd44d
+  name: nova-api-programs-785eecccbfab
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a
@@ -5001,9 +5714,40 @@ metadata:
   name: nova-compute-conf-1002300cf124
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-d3ee0574c85d
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-af5c3ec3b322
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   connected.py: |
     """Tells whether the processes of this container are connected to a server, from what the kernel knows.
 
@@ -5128,6 +5872,7 @@ data:
     # First, because it applies eventlet's patches.
     import nova.cmd.compute
     import nova.virt.driver
+    from advisories import load as load_advisory_wrappers
     from moved_lock import has_moved
 
     load_driver = nova.virt.driver.load_compute_driver
@@ -5150,8 +5895,47 @@ data:
 
     if __name__ == "__main__":
         nova.virt.driver.load_compute_driver = load_guarded_driver
+        load_advisory_wrappers()
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
+  ossa_2026_055.py: |
+    """Forgets how to reach the volumes that a rebuild has disconnected, before the reimaging of the boot volume can fail.
+
+    After a failure, a hard reboot would use their old device paths, which may by then belong to another project's volumes:
+    https://security.openstack.org/ossa/OSSA-2026-055.html
+    """
+
+    from typing import Any
+
+    from advisories import Function, around
+
+
+    def forget_connection(mapping: Any) -> None:
+        mapping.connection_info = None
+        mapping.save()
+
+
+    @around("nova.compute.manager", "ComputeManager._rebuild_volume_backed_instance")
+    def forget_data_volumes(reimage: Function, context: Any, instance: Any, mappings: Any, *arguments: Any) -> None:
+        """Nova has detached the data volumes by now."""
+        for mapping in mappings:
+            if mapping.is_volume and not mapping.is_root:
+                forget_connection(mapping)
+        reimage(context, instance, mappings, *arguments)
+
+
+    @around("nova.compute.manager", "ComputeManager._detach_root_volume")
+    def forget_boot_volume(detach: Function, context: Any, instance: Any, mapping: Any) -> None:
+        if mapping.connection_info:
+            detach(context, instance, mapping)
+            forget_connection(mapping)
+
+
+    @around("nova.virt.block_device", "DriverVolumeBlockDevice.driver_detach")
+    def skip_forgotten(detach: Function, *arguments: Any, **options: Any) -> None:
+        """Lets the user repeat a failed rebuild, which detaches the data volumes again."""
+        if detach.__self__["connection_info"]:
+            detach(*arguments, **options)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -5161,16 +5945,17 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-d3ee0574c85d
+  name: nova-compute-programs-af5c3ec3b322
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-5fe3d990d9e7
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-4c10fe8f70d0
 apiVersion: v1
 data:
   nova.conf: |
     [DEFAULT]
     use_stderr = true
     compute_driver = libvirt.LibvirtDriver
+    default_ephemeral_format = ext4
     allow_resize_to_same_host = true
     state_path = /var/lib/nova
 
@@ -5316,7 +6101,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-conf-5fe3d990d9e7
+  name: nova-conf-4c10fe8f70d0
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-connected-py-3b29902a4fbc
@@ -5575,6 +6360,7 @@ data:
     [DEFAULT]
     use_stderr = true
     compute_driver = libvirt.LibvirtDriver
+    default_ephemeral_format = ext4
     allow_resize_to_same_host = true
     state_path = /var/lib/nova
 
@@ -5951,6 +6737,463 @@ metadata:
   name: nova-libvirt-programs-6ac2069b3adf
   namespace: openstack
 ---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-metadata-programs-aeb07a617aa3
+apiVersion: v1
+data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
+  auth_middleware.py: |
+    """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
+
+    Usage: auth_middleware.py SCRIPT OPTION...    runs an API that has its own HTTP server
+    """
+
+    import os
+    import runpy
+    import sys
+    from typing import Any
+
+    import advisories
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
+
+
+    advisories.load()
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
+  no-clients.sh: |
+    #!/bin/sh
+    # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
+    set -eu
+    sleep 5
+    # Local port in hexadecimal, and 01 for a connection that is established:
+    # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
+    established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
+    while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  ossa_2026_055.py: |
+    """Forgets how to reach the volumes that a rebuild has disconnected, before the reimaging of the boot volume can fail.
+
+    After a failure, a hard reboot would use their old device paths, which may by then belong to another project's volumes:
+    https://security.openstack.org/ossa/OSSA-2026-055.html
+    """
+
+    from typing import Any
+
+    from advisories import Function, around
+
+
+    def forget_connection(mapping: Any) -> None:
+        mapping.connection_info = None
+        mapping.save()
+
+
+    @around("nova.compute.manager", "ComputeManager._rebuild_volume_backed_instance")
+    def forget_data_volumes(reimage: Function, context: Any, instance: Any, mappings: Any, *arguments: Any) -> None:
+        """Nova has detached the data volumes by now."""
+        for mapping in mappings:
+            if mapping.is_volume and not mapping.is_root:
+                forget_connection(mapping)
+        reimage(context, instance, mappings, *arguments)
+
+
+    @around("nova.compute.manager", "ComputeManager._detach_root_volume")
+    def forget_boot_volume(detach: Function, context: Any, instance: Any, mapping: Any) -> None:
+        if mapping.connection_info:
+            detach(context, instance, mapping)
+            forget_connection(mapping)
+
+
+    @around("nova.virt.block_device", "DriverVolumeBlockDevice.driver_detach")
+    def skip_forgotten(detach: Function, *arguments: Any, **options: Any) -> None:
+        """Lets the user repeat a failed rebuild, which detaches the data volumes again."""
+        if detach.__self__["connection_info"]:
+            detach(*arguments, **options)
+  proxy.cfg: |
+    # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
+    # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+
+    global
+      nbthread 1
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
+      log stdout format raw daemon notice
+      # Room for a token and many roles in the headers, as uwsgi has.
+      tune.bufsize 66560
+      # The key of tls.crt is in tls.key.
+      ssl-load-extra-del-ext
+      # Uploads that have begun are finished.
+      hard-stop-after 1h
+
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
+    defaults
+      mode http
+      log global
+      # A pod that ends would close connections just as clients send the next request on them.
+      option httpclose
+      option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
+      # A request whose client has given up leaves the queue.
+      option abortonclose
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
+      timeout connect 5s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 240s
+      http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
+      # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
+      timeout client 1h
+      timeout server 1h
+
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
+    listen api
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
+      # The program writes links as its clients come: to it, all come without TLS.
+      http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
+      .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
+      server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
+    """
+
+    import importlib
+    import os
+    import sys
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    # Not through PYTHONPATH, which a site's image or patch may set.
+    sys.path.insert(0, os.path.dirname(__file__))
+
+    import auth_middleware  # noqa: F401
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            is_streamed = "reads-chunks" in uwsgi.opt and environ.get("CONTENT_TYPE", "").startswith("application/octet-stream")
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked" and not is_streamed:
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-metadata-programs-aeb07a617aa3
+  namespace: openstack
+---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2
 apiVersion: v1
 data:
@@ -6220,6 +7463,24 @@ metadata:
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
   name: nova-node-certificates-programs-fd84c98f4acf
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-policy-yaml-a649f1fc721c
+apiVersion: v1
+data:
+  policy.yaml: |
+    os_compute_api:os-keypairs:create: rule:context_is_admin or (role:member and user_id:%(user_id)s)
+    os_compute_api:os-keypairs:delete: rule:context_is_admin or (role:member and user_id:%(user_id)s)
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-policy-yaml-a649f1fc721c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-baff5545cee1
@@ -6526,6 +7787,122 @@ metadata:
   name: nova-register-programs-baff5545cee1
   namespace: openstack
 ---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scale-down-guard-programs-9c2fe43d3a1a
+apiVersion: v1
+data:
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  scale_down_guard.py: |
+    """Annotates compute nodes so that the cluster autoscaler keeps them.
+
+    The autoscaler ignores the pods of DaemonSets, so it takes a compute node for empty and deletes it with its instances' disks. This
+    script never removes the annotation, because instances outlive a node's labels. `genestack node remove` does.
+
+    Usage: scale_down_guard.py ANNOTATION LABEL_SELECTOR
+    """
+
+    import pathlib
+    import signal
+    import sys
+    import time
+    import urllib.parse
+
+    import kubernetes_api
+
+    # Seconds. By default, the autoscaler deletes a node that has been unneeded for 10 minutes.
+    INTERVAL = 20
+
+
+    def annotate(annotation: str, selector: str) -> None:
+        # Version 0 lets the API server answer from its cache.
+        query = urllib.parse.urlencode({"labelSelector": selector, "resourceVersion": 0})
+        for node in kubernetes_api.call(f"/api/v1/nodes?{query}")["items"]:
+            name = node["metadata"]["name"]
+            if annotation not in node["metadata"].get("annotations", {}):
+                kubernetes_api.call(f"/api/v1/nodes/{name}", {"metadata": {"annotations": {annotation: "true"}}})
+                print(f"{name} is protected from the cluster autoscaler", flush=True)
+
+
+    def main(annotation: str, selector: str) -> None:
+        # The first process of a container ignores signals that it has no handler for.
+        signal.signal(signal.SIGTERM, lambda *_: sys.exit())
+        while True:
+            pathlib.Path("/tmp/tried").touch()
+            try:
+                annotate(annotation, selector)
+                pathlib.Path("/tmp/annotated").touch()
+            except OSError as error:
+                print(f"retrying in {INTERVAL} s: {error}", flush=True)
+            time.sleep(INTERVAL)
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-scale-down-guard-programs-9c2fe43d3a1a
+  namespace: openstack
+---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scheduler-conf-5fd39041693f
 apiVersion: v1
 data:
@@ -6659,6 +8036,135 @@ metadata:
   name: nova-sudo-4a378baf139c
   namespace: openstack
 ---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-upgrade-check-programs-1647df25b1d1
+apiVersion: v1
+data:
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  upgrade_check.py: |
+    """Asks a new release whether the cloud is ready for it, before anything is migrated.
+
+    upgrade_check.py RELEASE IMAGE DEPLOYMENT COMMAND...      DEPLOYMENT: the service's API, which says what runs
+
+    OBSOLETE_CHECK may name a check whose failure is ignored.
+    """
+
+    import os
+    import re
+    import subprocess
+    import sys
+    import urllib.error
+
+    import kubernetes_api
+
+    # Exit statuses of oslo.upgradecheck. Above them, a check could not be made.
+    WARNING = 1
+    FAILURE = 2
+
+
+    def running_image(deployment: str) -> str | None:
+        path = f"/apis/apps/v1/namespaces/{kubernetes_api.read('namespace')}/deployments/{deployment}"
+        try:
+            return kubernetes_api.call(path)["spec"]["template"]["spec"]["containers"][0]["image"]
+        except urllib.error.HTTPError as error:
+            if error.code == 404:
+                return None
+            raise
+
+
+    def is_upgrade(running: str | None, release: str, image: str) -> bool:
+        """Checks must not stand in the way of an installation, a changed option or a rollback."""
+        if running is None or running == image:
+            return False
+        named = re.search(r":(20\d\d\.[12])(?!\d)", running)
+        return named is None or named[1] < release
+
+
+    def passes(command: tuple[str, ...]) -> bool:
+        result = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+        print(result.stdout, end="", flush=True)
+        failed = re.findall(r"Check: (.*?) *\|\n\| Result: Failure", result.stdout)
+        if result.returncode == FAILURE and failed == [os.environ.get("OBSOLETE_CHECK")]:
+            print(f"The check {failed[0]} is obsolete, and is ignored.")
+            return True
+        # A program that cannot start has that status as well.
+        return result.returncode == 0 or (result.returncode == WARNING and "Result: Warning" in result.stdout)
+
+
+    def main(release: str, image: str, deployment: str, *command: str) -> None:
+        if not is_upgrade(running_image(deployment), release, image):
+            print("This is not an upgrade: nothing to check.")
+        elif not passes(command):
+            sys.exit(f"The cloud is not ready for {release}, and nothing was migrated; fix: resolve the failed checks above")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-upgrade-check-programs-1647df25b1d1
+  namespace: openstack
+---
 # kubernetes:core/v1:Service nova-chart/Service/openstack/nova-api
 apiVersion: v1
 kind: Service
@@ -6762,6 +8268,34 @@ metadata:
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
   name: nova-node-certificates
+  namespace: openstack
+---
+# kubernetes:core/v1:ServiceAccount nova-chart/ServiceAccount/openstack/nova-scale-down-guard
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-scale-down-guard
+  namespace: openstack
+---
+# kubernetes:core/v1:ServiceAccount nova-chart/ServiceAccount/openstack/nova-upgrade-check
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-upgrade-check
   namespace: openstack
 ---
 # kubernetes:gateway.networking.k8s.io/v1:HTTPRoute nova-chart/HTTPRoute/openstack/nova-api
@@ -6991,6 +8525,7 @@ spec:
                   - conductor
                   - scheduler
                   - compute
+                  - upgrade-check
                   - api-db-sync
                   - cells
                   - db-sync
@@ -7085,6 +8620,60 @@ spec:
   policyTypes:
     - Ingress
 ---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-scale-down-guard-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-scale-down-guard-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: scale-down-guard
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  policyTypes:
+    - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-upgrade-check-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-upgrade-check-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: upgrade-check
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  policyTypes:
+    - Egress
+---
 # kubernetes:policy/v1:PodDisruptionBudget nova-chart/PodDisruptionBudget/openstack/nova-api
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -7140,7 +8729,7 @@ metadata:
   name: nova-jobs
   namespace: openstack
 spec:
-  minAvailable: 8
+  minAvailable: 9
   selector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -7154,6 +8743,7 @@ spec:
           - node-certificates
           - online-migrations
           - register
+          - upgrade-check
     matchLabels:
       app.kubernetes.io/instance: nova
       app.kubernetes.io/name: nova
@@ -7200,6 +8790,27 @@ spec:
       app.kubernetes.io/name: nova
   unhealthyPodEvictionPolicy: AlwaysAllow
 ---
+# kubernetes:policy/v1:PodDisruptionBudget nova-chart/PodDisruptionBudget/openstack/nova-scale-down-guard
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-scale-down-guard
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: scale-down-guard
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
 # kubernetes:policy/v1:PodDisruptionBudget nova-chart/PodDisruptionBudget/openstack/nova-scheduler
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -7220,6 +8831,46 @@ spec:
       app.kubernetes.io/instance: nova
       app.kubernetes.io/name: nova
   unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:rbac.authorization.k8s.io/v1:ClusterRole nova-chart/ClusterRole/openstack-nova-scale-down-guard
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: openstack-nova-scale-down-guard
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - nodes
+    verbs:
+      - list
+      - patch
+---
+# kubernetes:rbac.authorization.k8s.io/v1:ClusterRoleBinding nova-chart/ClusterRoleBinding/openstack-nova-scale-down-guard
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: openstack-nova-scale-down-guard
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: openstack-nova-scale-down-guard
+subjects:
+  - kind: ServiceAccount
+    name: nova-scale-down-guard
+    namespace: openstack
 ---
 # kubernetes:rbac.authorization.k8s.io/v1:Role nova-chart/Role/openstack/nova-node-certificates
 apiVersion: rbac.authorization.k8s.io/v1
@@ -7244,6 +8895,28 @@ rules:
       - get
       - patch
 ---
+# kubernetes:rbac.authorization.k8s.io/v1:Role nova-chart/Role/openstack/nova-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-upgrade-check
+  namespace: openstack
+rules:
+  - apiGroups:
+      - apps
+    resourceNames:
+      - nova-api
+    resources:
+      - deployments
+    verbs:
+      - get
+---
 # kubernetes:rbac.authorization.k8s.io/v1:RoleBinding nova-chart/RoleBinding/openstack/nova-node-certificates
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -7263,6 +8936,27 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: nova-node-certificates
+    namespace: openstack
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding nova-chart/RoleBinding/openstack/nova-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-upgrade-check
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: nova-upgrade-check
+subjects:
+  - kind: ServiceAccount
+    name: nova-upgrade-check
     namespace: openstack
 ---
 # kubernetes:core/v1:Secret database-nova-secret
@@ -7588,6 +9282,68 @@ minUpper: 1
 numeric: true
 special: false
 upper: true
+---
+# kubernetes:admissionregistration.k8s.io/v1:ValidatingAdmissionPolicy nova-validatingadmissionpolicy
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: openstack-nova-scale-down-guard
+  namespace: default
+spec:
+  matchConditions:
+    - expression: request.userInfo.username == "system:serviceaccount:openstack:nova-scale-down-guard"
+      name: scale-down-guard
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - ""
+        apiVersions:
+          - v1
+        operations:
+          - UPDATE
+        resources:
+          - nodes
+  validations:
+    - expression: object.?spec == oldObject.?spec
+      message: this account may only add the annotation cluster-autoscaler.kubernetes.io/scale-down-disabled
+    - expression: object.metadata.?labels == oldObject.metadata.?labels
+      message: this account may only add the annotation cluster-autoscaler.kubernetes.io/scale-down-disabled
+    - expression: object.metadata.?finalizers == oldObject.metadata.?finalizers
+      message: this account may only add the annotation cluster-autoscaler.kubernetes.io/scale-down-disabled
+    - expression: object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
+      message: this account may only add the annotation cluster-autoscaler.kubernetes.io/scale-down-disabled
+    - expression: variables.before.all(key, key in variables.after && variables.after[key] == variables.before[key])
+      message: this account may only add the annotation cluster-autoscaler.kubernetes.io/scale-down-disabled
+    - expression: variables.after.all(key, key in variables.before || key == "cluster-autoscaler.kubernetes.io/scale-down-disabled")
+      message: this account may only add the annotation cluster-autoscaler.kubernetes.io/scale-down-disabled
+  variables:
+    - expression: oldObject.metadata.?annotations.orValue({})
+      name: before
+    - expression: object.metadata.?annotations.orValue({})
+      name: after
+---
+# kubernetes:admissionregistration.k8s.io/v1:ValidatingAdmissionPolicyBinding nova-validatingadmissionpolicybinding
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: openstack-nova-scale-down-guard
+  namespace: default
+spec:
+  policyName: openstack-nova-scale-down-guard
+  validationActions:
+    - Deny
 ---
 # kubernetes:core/v1:Secret nova-keystone-secret
 apiVersion: v1

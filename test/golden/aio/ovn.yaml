@@ -1044,7 +1044,7 @@ spec:
           requests:
             storage: 1Gi
 ---
-# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-identity-d3f1328de119
+# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-identity-1f028a0474a8
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1056,7 +1056,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-identity-d3f1328de119
+  name: ovn-identity-1f028a0474a8
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1084,7 +1084,7 @@ spec:
             - ovn-tls
             - identity.pem
             - "{identity}"
-          image: genestack.local/openstack:2024.1
+          image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: identity
           resources:

@@ -56,7 +56,7 @@ spec:
                   key: password
                   name: skyline-database
             - name: OS_DEFAULT__DATABASE_URL
-              value: mysql://skyline:$(DATABASE_PASSWORD)@database.openstack.svc:3306/skyline?charset=utf8mb4
+              value: mysql+pymysql://skyline:$(DATABASE_PASSWORD)@database.openstack.svc:3306/skyline?charset=utf8mb4
             - name: OS_DEFAULT__SECRET_KEY
               valueFrom:
                 secretKeyRef:
@@ -69,7 +69,7 @@ spec:
                   name: skyline-keystone
             - name: DATABASE_CONNECTIONS
               value: "2"
-          image: genestack.local/skyline:2024.2
+          image: genestack.local/skyline:2026.1
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -148,7 +148,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 9998; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 9998
@@ -158,7 +158,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -207,7 +207,7 @@ spec:
                   key: password
                   name: skyline-database
             - name: OS_DEFAULT__DATABASE_URL
-              value: mysql://skyline:$(DATABASE_PASSWORD)@database.openstack.svc:3306/skyline?charset=utf8mb4
+              value: mysql+pymysql://skyline:$(DATABASE_PASSWORD)@database.openstack.svc:3306/skyline?charset=utf8mb4
             - name: OS_DEFAULT__SECRET_KEY
               valueFrom:
                 secretKeyRef:
@@ -220,7 +220,7 @@ spec:
                   name: skyline-keystone
             - name: DATABASE_CONNECTIONS
               value: "2"
-          image: genestack.local/skyline:2024.2
+          image: genestack.local/skyline:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -307,7 +307,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-api-programs-c0286e96b3b1
+                  name: skyline-api-programs-caf8d4e60353
         - emptyDir: {}
           name: state
 ---
@@ -351,7 +351,7 @@ spec:
             - /bin/sh
             - -euc
             - ln -sfn /var/lib/openstack/lib/python3*/site-packages/skyline_console/static /var/lib/skyline/console; exec nginx -e /dev/stderr -c /etc/skyline/nginx.conf
-          image: genestack.local/skyline:2024.2
+          image: genestack.local/skyline:2026.1
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -536,7 +536,7 @@ spec:
     kind: Deployment
     name: skyline-console
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-ec3f82c96ca2
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-41c59967894b
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -548,7 +548,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-db-sync-ec3f82c96ca2
+  name: skyline-db-sync-41c59967894b
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -583,7 +583,7 @@ spec:
                   key: password
                   name: skyline-database
             - name: OS_DEFAULT__DATABASE_URL
-              value: mysql://skyline:$(DATABASE_PASSWORD)@database.openstack.svc:3306/skyline?charset=utf8mb4
+              value: mysql+pymysql://skyline:$(DATABASE_PASSWORD)@database.openstack.svc:3306/skyline?charset=utf8mb4
             - name: OS_DEFAULT__SECRET_KEY
               valueFrom:
                 secretKeyRef:
@@ -596,7 +596,7 @@ spec:
                   name: skyline-keystone
             - name: DATABASE_CONNECTIONS
               value: "2"
-          image: genestack.local/skyline:2024.2
+          image: genestack.local/skyline:2026.1
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -658,7 +658,7 @@ spec:
                   key: password
                   name: skyline-database
             - name: OS_DEFAULT__DATABASE_URL
-              value: mysql://skyline:$(DATABASE_PASSWORD)@database.openstack.svc:3306/skyline?charset=utf8mb4
+              value: mysql+pymysql://skyline:$(DATABASE_PASSWORD)@database.openstack.svc:3306/skyline?charset=utf8mb4
             - name: OS_DEFAULT__SECRET_KEY
               valueFrom:
                 secretKeyRef:
@@ -671,7 +671,7 @@ spec:
                   name: skyline-keystone
             - name: DATABASE_CONNECTIONS
               value: "2"
-          image: genestack.local/skyline:2024.2
+          image: genestack.local/skyline:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -740,7 +740,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-afc43a44b98b
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-cf9ba6734444
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -752,7 +752,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-register-afc43a44b98b
+  name: skyline-register-cf9ba6734444
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -792,7 +792,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: skyline-keystone
-          image: genestack.local/skyline:2024.2
+          image: genestack.local/skyline:2026.1
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -853,7 +853,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: skyline-keystone
-          image: genestack.local/skyline:2024.2
+          image: genestack.local/skyline:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -904,7 +904,7 @@ spec:
               - configMap:
                   name: skyline-register-programs-4056f9690b1b
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-c0286e96b3b1
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-caf8d4e60353
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -920,11 +920,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -933,15 +938,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -950,23 +970,190 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
   skyline.py: |
     """Completes Skyline's configuration, and says how its programs use the database.
 
@@ -1050,7 +1237,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-api-programs-c0286e96b3b1
+  name: skyline-api-programs-caf8d4e60353
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-job-config

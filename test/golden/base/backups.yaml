@@ -53,6 +53,15 @@ spec:
                     secretKeyRef:
                       key: password
                       name: database-root
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+                - name: TOKEN_CACHE_CA
+                  value: /etc/token-cache/ca.crt
               image: docker.io/library/mariadb:11.8.6
               imagePullPolicy: IfNotPresent
               name: direct-restore
@@ -80,6 +89,9 @@ spec:
                 - mountPath: /programs
                   name: programs
                   readOnly: true
+                - mountPath: /etc/token-cache
+                  name: token-cache
+                  readOnly: true
                 - mountPath: /var/lib/backup
                   name: work
           enableServiceLinks: false
@@ -102,6 +114,15 @@ spec:
                     secretKeyRef:
                       key: password
                       name: database-root
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+                - name: TOKEN_CACHE_CA
+                  value: /etc/token-cache/ca.crt
               image: docker.io/library/mariadb:11.8.6
               imagePullPolicy: IfNotPresent
               name: 0-check
@@ -129,6 +150,9 @@ spec:
                 - mountPath: /programs
                   name: programs
                   readOnly: true
+                - mountPath: /etc/token-cache
+                  name: token-cache
+                  readOnly: true
                 - mountPath: /var/lib/backup
                   name: work
             - command:
@@ -139,9 +163,12 @@ spec:
                 - /var/lib/openstack/bin/python
                 - /programs/restore_points.py
                 - reach
-                - cache-0.cache.openstack.svc:11211
-                - cache-1.cache.openstack.svc:11211
-                - cache-2.cache.openstack.svc:11211
+                - cache-proxy.openstack.svc:11211
+                - cache-proxy.openstack.svc:11212
+                - cache-proxy.openstack.svc:11213
+                - token-cache-0.token-cache.openstack.svc:11211
+                - token-cache-1.token-cache.openstack.svc:11211
+                - token-cache-2.token-cache.openstack.svc:11211
               env:
                 - name: BACKUP_KEY
                   valueFrom:
@@ -153,7 +180,16 @@ spec:
                     secretKeyRef:
                       key: password
                       name: database-root
-              image: quay.io/airshipit/keystone:2024.1-ubuntu_jammy
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+                - name: TOKEN_CACHE_CA
+                  value: /etc/token-cache/ca.crt
+              image: quay.io/airshipit/keystone:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: 1-cache
               resources:
@@ -180,6 +216,9 @@ spec:
                 - mountPath: /programs
                   name: programs
                   readOnly: true
+                - mountPath: /etc/token-cache
+                  name: token-cache
+                  readOnly: true
                 - mountPath: /var/lib/backup
                   name: work
             - command:
@@ -204,7 +243,16 @@ spec:
                     secretKeyRef:
                       key: password
                       name: database-root
-              image: quay.io/airshipit/keystone:2024.1-ubuntu_jammy
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+                - name: TOKEN_CACHE_CA
+                  value: /etc/token-cache/ca.crt
+              image: quay.io/airshipit/keystone:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: 1-fetch
               resources:
@@ -231,6 +279,9 @@ spec:
                 - mountPath: /programs
                   name: programs
                   readOnly: true
+                - mountPath: /etc/token-cache
+                  name: token-cache
+                  readOnly: true
                 - mountPath: /var/lib/backup
                   name: work
             - command:
@@ -255,6 +306,15 @@ spec:
                     secretKeyRef:
                       key: password
                       name: database-root
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+                - name: TOKEN_CACHE_CA
+                  value: /etc/token-cache/ca.crt
               image: docker.io/library/mariadb:11.8.6
               imagePullPolicy: IfNotPresent
               name: 2-load
@@ -282,6 +342,9 @@ spec:
                 - mountPath: /programs
                   name: programs
                   readOnly: true
+                - mountPath: /etc/token-cache
+                  name: token-cache
+                  readOnly: true
                 - mountPath: /var/lib/backup
                   name: work
             - command:
@@ -293,9 +356,12 @@ spec:
                 - /programs/restore_points.py
                 - finish
                 - /var/lib/backup
-                - cache-0.cache.openstack.svc:11211
-                - cache-1.cache.openstack.svc:11211
-                - cache-2.cache.openstack.svc:11211
+                - cache-proxy.openstack.svc:11211
+                - cache-proxy.openstack.svc:11212
+                - cache-proxy.openstack.svc:11213
+                - token-cache-0.token-cache.openstack.svc:11211
+                - token-cache-1.token-cache.openstack.svc:11211
+                - token-cache-2.token-cache.openstack.svc:11211
               env:
                 - name: BACKUP_KEY
                   valueFrom:
@@ -307,7 +373,16 @@ spec:
                     secretKeyRef:
                       key: password
                       name: database-root
-              image: quay.io/airshipit/keystone:2024.1-ubuntu_jammy
+                - name: TOKEN_CACHE
+                  value: token-cache.openstack.svc
+                - name: TOKEN_CACHE_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: token-cache-login
+                - name: TOKEN_CACHE_CA
+                  value: /etc/token-cache/ca.crt
+              image: quay.io/airshipit/keystone:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: 3-keys
               resources:
@@ -333,6 +408,9 @@ spec:
                   name: points
                 - mountPath: /programs
                   name: programs
+                  readOnly: true
+                - mountPath: /etc/token-cache
+                  name: token-cache
                   readOnly: true
                 - mountPath: /var/lib/backup
                   name: work
@@ -362,7 +440,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-json-8488f3be4baa
+                      name: backup-json-e8a292885f3b
             - name: points
               persistentVolumeClaim:
                 claimName: backup-points
@@ -370,7 +448,14 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-3b34b217758a
+                      name: backup-direct-restore-programs-f9e8776839cb
+            - name: token-cache
+              secret:
+                defaultMode: 288
+                items:
+                  - key: ca.crt
+                    path: ca.crt
+                secretName: internal-client
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -468,7 +553,7 @@ spec:
                     secretKeyRef:
                       key: key
                       name: backup-key
-              image: quay.io/airshipit/keystone:2024.1-ubuntu_jammy
+              image: quay.io/airshipit/keystone:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: fetch
               resources:
@@ -523,7 +608,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-json-8488f3be4baa
+                      name: backup-json-e8a292885f3b
             - name: points
               persistentVolumeClaim:
                 claimName: backup-points
@@ -531,7 +616,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-64d228c18df1
+                      name: backup-drill-programs-b25ace9a3c46
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -595,7 +680,7 @@ spec:
                   value: "14"
                 - name: KEEP_DAYS
                   value: "14"
-              image: quay.io/airshipit/keystone:2024.1-ubuntu_jammy
+              image: quay.io/airshipit/keystone:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: points
               resources:
@@ -703,7 +788,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-json-8488f3be4baa
+                      name: backup-json-e8a292885f3b
             - name: points
               persistentVolumeClaim:
                 claimName: backup-points
@@ -711,7 +796,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-d4aa9c9b9001
+                      name: backup-before-programs-280002d390b3
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -719,7 +804,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-97d51b75732f
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-27ad31a8b9dd
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -731,7 +816,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-97d51b75732f
+  name: backup-before-27ad31a8b9dd
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -770,7 +855,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: backup-database
-          image: quay.io/airshipit/keystone:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/keystone:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: before
           resources:
@@ -875,7 +960,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-json-8488f3be4baa
+                  name: backup-json-e8a292885f3b
         - name: points
           persistentVolumeClaim:
             claimName: backup-points
@@ -883,11 +968,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-d4aa9c9b9001
+                  name: backup-before-programs-280002d390b3
         - emptyDir: {}
           name: work
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-key-01f0e63295db
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-key-e83a94e81012
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -899,7 +984,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-key-01f0e63295db
+  name: backup-key-e83a94e81012
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -927,7 +1012,7 @@ spec:
             - backup-key
             - key
             - "{hex}"
-          image: quay.io/airshipit/keystone:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/keystone:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: key
           resources:
@@ -979,7 +1064,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-d4aa9c9b9001
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-280002d390b3
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -1656,6 +1741,8 @@ data:
     from collections.abc import Callable
     from typing import TypeVar
 
+    from cache_login import log_in
+
     Result = TypeVar("Result")
 
 
@@ -1682,7 +1769,11 @@ data:
 
     def memcached(address: str) -> socket.socket:
         host, port = address.rsplit(":", 1)
-        return retry(lambda: socket.create_connection((host, int(port)), timeout=30), f"memcached at {address}", is_unreachable)
+
+        def connect() -> socket.socket:
+            return log_in(socket.create_connection((host, int(port)), timeout=30), host)
+
+        return retry(connect, f"memcached at {address}", is_unreachable)
 
 
     def object_store(endpoint: str, request: Callable[[], Result]) -> Result:
@@ -1932,6 +2023,38 @@ data:
         if is_file_error or type(error).__module__.startswith(("boto3.", "botocore.")):
             return "check genestack:backup.target, and its Secret"
         return None
+  cache_login.py: |
+    """Logs connections in to the token cache, because neither python-memcached nor pymemcache can send a password.
+
+    The environment has the DNS name of the cache's Service (TOKEN_CACHE), the password (TOKEN_CACHE_PASSWORD) and, with TLS, the
+    file of the CA (TOKEN_CACHE_CA). The protocol is under "Authentication" in
+    https://github.com/memcached/memcached/blob/1.6.38/doc/protocol.txt
+    """
+
+    import os
+    import socket
+    import ssl
+
+
+    def log_in(connection: socket.socket, host: str) -> socket.socket:
+        """Returns the connection to use from now on, which is the same one for a host of any other cache. Raises OSError."""
+        service = host.partition(".")[2]
+        if service != os.environ.get("TOKEN_CACHE"):
+            return connection
+        # Otherwise the login would wait 40 ms for the acknowledgment of the TLS handshake.
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if ca_file := os.environ.get("TOKEN_CACHE_CA"):
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.load_verify_locations(ca_file)
+            connection = context.wrap_socket(connection, server_hostname=service)
+        credentials = f"client {os.environ['TOKEN_CACHE_PASSWORD']}".encode()
+        connection.sendall(b"set login 0 0 %d\r\n%s\r\n" % (len(credentials), credentials))
+        with connection.makefile("rb") as responses:
+            response = responses.readline()
+        if response != b"STORED\r\n":
+            connection.close()
+            raise ConnectionError(f"memcached at {host} refused the login: {response!r}")
+        return connection
   count-rows.sh: |
     #!/bin/bash
     # Says how many rows each database has got since a moment, as far as its tables know when their rows were made.
@@ -2348,10 +2471,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-d4aa9c9b9001
+  name: backup-before-programs-280002d390b3
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-3b34b217758a
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-f9e8776839cb
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3056,6 +3179,8 @@ data:
     from collections.abc import Callable
     from typing import TypeVar
 
+    from cache_login import log_in
+
     Result = TypeVar("Result")
 
 
@@ -3082,7 +3207,11 @@ data:
 
     def memcached(address: str) -> socket.socket:
         host, port = address.rsplit(":", 1)
-        return retry(lambda: socket.create_connection((host, int(port)), timeout=30), f"memcached at {address}", is_unreachable)
+
+        def connect() -> socket.socket:
+            return log_in(socket.create_connection((host, int(port)), timeout=30), host)
+
+        return retry(connect, f"memcached at {address}", is_unreachable)
 
 
     def object_store(endpoint: str, request: Callable[[], Result]) -> Result:
@@ -3332,6 +3461,38 @@ data:
         if is_file_error or type(error).__module__.startswith(("boto3.", "botocore.")):
             return "check genestack:backup.target, and its Secret"
         return None
+  cache_login.py: |
+    """Logs connections in to the token cache, because neither python-memcached nor pymemcache can send a password.
+
+    The environment has the DNS name of the cache's Service (TOKEN_CACHE), the password (TOKEN_CACHE_PASSWORD) and, with TLS, the
+    file of the CA (TOKEN_CACHE_CA). The protocol is under "Authentication" in
+    https://github.com/memcached/memcached/blob/1.6.38/doc/protocol.txt
+    """
+
+    import os
+    import socket
+    import ssl
+
+
+    def log_in(connection: socket.socket, host: str) -> socket.socket:
+        """Returns the connection to use from now on, which is the same one for a host of any other cache. Raises OSError."""
+        service = host.partition(".")[2]
+        if service != os.environ.get("TOKEN_CACHE"):
+            return connection
+        # Otherwise the login would wait 40 ms for the acknowledgment of the TLS handshake.
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if ca_file := os.environ.get("TOKEN_CACHE_CA"):
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.load_verify_locations(ca_file)
+            connection = context.wrap_socket(connection, server_hostname=service)
+        credentials = f"client {os.environ['TOKEN_CACHE_PASSWORD']}".encode()
+        connection.sendall(b"set login 0 0 %d\r\n%s\r\n" % (len(credentials), credentials))
+        with connection.makefile("rb") as responses:
+            response = responses.readline()
+        if response != b"STORED\r\n":
+            connection.close()
+            raise ConnectionError(f"memcached at {host} refused the login: {response!r}")
+        return connection
   cinder-safeguard.sql: |
     -- Cinder recounts such a project's usage at its next reservation.
     UPDATE quota_usages SET until_refresh = 1
@@ -4043,10 +4204,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-3b34b217758a
+  name: backup-direct-restore-programs-f9e8776839cb
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-64d228c18df1
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-b25ace9a3c46
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4751,6 +4912,8 @@ data:
     from collections.abc import Callable
     from typing import TypeVar
 
+    from cache_login import log_in
+
     Result = TypeVar("Result")
 
 
@@ -4777,7 +4940,11 @@ data:
 
     def memcached(address: str) -> socket.socket:
         host, port = address.rsplit(":", 1)
-        return retry(lambda: socket.create_connection((host, int(port)), timeout=30), f"memcached at {address}", is_unreachable)
+
+        def connect() -> socket.socket:
+            return log_in(socket.create_connection((host, int(port)), timeout=30), host)
+
+        return retry(connect, f"memcached at {address}", is_unreachable)
 
 
     def object_store(endpoint: str, request: Callable[[], Result]) -> Result:
@@ -5027,6 +5194,38 @@ data:
         if is_file_error or type(error).__module__.startswith(("boto3.", "botocore.")):
             return "check genestack:backup.target, and its Secret"
         return None
+  cache_login.py: |
+    """Logs connections in to the token cache, because neither python-memcached nor pymemcache can send a password.
+
+    The environment has the DNS name of the cache's Service (TOKEN_CACHE), the password (TOKEN_CACHE_PASSWORD) and, with TLS, the
+    file of the CA (TOKEN_CACHE_CA). The protocol is under "Authentication" in
+    https://github.com/memcached/memcached/blob/1.6.38/doc/protocol.txt
+    """
+
+    import os
+    import socket
+    import ssl
+
+
+    def log_in(connection: socket.socket, host: str) -> socket.socket:
+        """Returns the connection to use from now on, which is the same one for a host of any other cache. Raises OSError."""
+        service = host.partition(".")[2]
+        if service != os.environ.get("TOKEN_CACHE"):
+            return connection
+        # Otherwise the login would wait 40 ms for the acknowledgment of the TLS handshake.
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if ca_file := os.environ.get("TOKEN_CACHE_CA"):
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.load_verify_locations(ca_file)
+            connection = context.wrap_socket(connection, server_hostname=service)
+        credentials = f"client {os.environ['TOKEN_CACHE_PASSWORD']}".encode()
+        connection.sendall(b"set login 0 0 %d\r\n%s\r\n" % (len(credentials), credentials))
+        with connection.makefile("rb") as responses:
+            response = responses.readline()
+        if response != b"STORED\r\n":
+            connection.close()
+            raise ConnectionError(f"memcached at {host} refused the login: {response!r}")
+        return connection
   dump-databases.sh: |
     #!/bin/bash
     # Writes all databases of the cloud into a folder, as they were at one moment, and beside them their names, sizes and
@@ -5609,25 +5808,25 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-64d228c18df1
+  name: backup-drill-programs-b25ace9a3c46
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-8488f3be4baa
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-e8a292885f3b
 apiVersion: v1
 data:
   backup.json: |
     {
       "cloud": "cloud.example.org",
       "releases": {
-        "keystone": "2024.1",
-        "glance": "2024.1",
-        "placement": "2024.1",
-        "barbican": "2024.1",
-        "cinder": "2024.1",
-        "neutron": "2024.1",
-        "nova": "2024.1",
-        "heat": "2024.1",
-        "horizon": "2024.1",
+        "keystone": "2026.1",
+        "glance": "2026.1",
+        "placement": "2026.1",
+        "barbican": "2026.1",
+        "cinder": "2026.1",
+        "neutron": "2026.1",
+        "nova": "2026.1",
+        "heat": "2026.1",
+        "horizon": "2026.1",
         "skyline": "2024.1"
       },
       "keys": [
@@ -5650,7 +5849,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-json-8488f3be4baa
+  name: backup-json-e8a292885f3b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-key-programs-f1d052aadaeb
@@ -5947,6 +6146,20 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: backup
@@ -6092,6 +6305,36 @@ spec:
       app.kubernetes.io/name: backup
   policyTypes:
     - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy backups-chart/NetworkPolicy/openstack/backup-token-cache
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: token-cache
+    app.kubernetes.io/instance: backup
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: backup
+    app.kubernetes.io/part-of: genestack
+  name: backup-token-cache
+  namespace: openstack
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - restore
+                  - direct-restore
+            matchLabels:
+              app.kubernetes.io/name: backup
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: token-cache
+  policyTypes:
+    - Ingress
 ---
 # kubernetes:policy/v1:PodDisruptionBudget backups-chart/PodDisruptionBudget/openstack/backup-jobs
 apiVersion: policy/v1

@@ -64,7 +64,7 @@ spec:
                   key: password
                   name: barbican-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://barbican:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/barbican?charset=utf8mb4
+              value: mysql+pymysql://barbican:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/barbican?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -75,7 +75,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: barbican-keystone
-          image: quay.io/airshipit/barbican:2024.1-ubuntu_jammy
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
+          image: quay.io/airshipit/barbican:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -127,6 +129,12 @@ spec:
             - mountPath: /etc/barbican
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /etc/barbican.conf.d
               name: kek
               readOnly: true
@@ -136,10 +144,8 @@ spec:
             - mountPath: /var/lib/barbican
               name: state
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "9311"
@@ -147,6 +153,8 @@ spec:
               value: "19311"
             - name: REQUESTS
               value: "2"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -155,7 +163,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 9311; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 9311
@@ -165,7 +173,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -180,6 +188,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -227,11 +238,25 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: barbican-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: barbican-conf-f50e789788ca
+                  name: barbican-conf-36170c78ac4f
+              - configMap:
+                  name: barbican-policy-yaml-9427d81068b2
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: kek
           secret:
             defaultMode: 288
@@ -240,7 +265,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-api-programs-0ad1174fd44d
+                  name: barbican-api-programs-1f8a040147df
         - emptyDir: {}
           name: state
 ---
@@ -330,7 +355,7 @@ spec:
                       key: password
                       name: barbican-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://barbican:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/barbican?charset=utf8mb4
+                  value: mysql+pymysql://barbican:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/barbican?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -341,7 +366,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: barbican-keystone
-              image: quay.io/airshipit/barbican:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/barbican:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: db-clean
               resources:
@@ -362,6 +389,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/barbican
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /programs
                   name: programs
@@ -401,7 +434,7 @@ spec:
                       key: password
                       name: barbican-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://barbican:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/barbican?charset=utf8mb4
+                  value: mysql+pymysql://barbican:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/barbican?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -412,7 +445,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: barbican-keystone
-              image: quay.io/airshipit/barbican:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/barbican:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -433,6 +468,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/barbican
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /programs
                   name: programs
@@ -465,7 +506,15 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: barbican-conf-f50e789788ca
+                      name: barbican-conf-36170c78ac4f
+            - name: database-tls
+              secret:
+                defaultMode: 288
+                secretName: database-ca-bundle
+            - name: internal-tls
+              secret:
+                defaultMode: 288
+                secretName: internal-client
             - name: programs
               projected:
                 sources:
@@ -478,7 +527,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-db-sync-2650c1000cb3
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-db-sync-7d935e4b711d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -490,7 +539,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-db-sync-2650c1000cb3
+  name: barbican-db-sync-7d935e4b711d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -524,7 +573,7 @@ spec:
                   key: password
                   name: barbican-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://barbican:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/barbican?charset=utf8mb4
+              value: mysql+pymysql://barbican:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/barbican?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -535,7 +584,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: barbican-keystone
-          image: quay.io/airshipit/barbican:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/barbican:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -556,6 +607,12 @@ spec:
               name: tmp
             - mountPath: /etc/barbican
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/barbican
               name: state
@@ -592,7 +649,7 @@ spec:
                   key: password
                   name: barbican-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://barbican:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/barbican?charset=utf8mb4
+              value: mysql+pymysql://barbican:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/barbican?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -603,7 +660,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: barbican-keystone
-          image: quay.io/airshipit/barbican:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/barbican:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -624,6 +683,12 @@ spec:
               name: tmp
             - mountPath: /etc/barbican
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/barbican
               name: state
@@ -655,10 +720,18 @@ spec:
             sources:
               - configMap:
                   name: barbican-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-kek-83d0e84f0bc7
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-kek-6f385e52c0d8
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -670,7 +743,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-kek-83d0e84f0bc7
+  name: barbican-kek-6f385e52c0d8
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -700,7 +773,10 @@ spec:
             - |
               [simple_crypto_plugin]
               kek = {fernet}
-          image: quay.io/airshipit/barbican:2024.1-ubuntu_jammy
+          env:
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/barbican:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: kek
           resources:
@@ -721,6 +797,12 @@ spec:
               name: tmp
             - mountPath: /etc/barbican
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -756,6 +838,14 @@ spec:
             sources:
               - configMap:
                   name: barbican-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -764,7 +854,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-register-db1e08f70071
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-register-ec845bb52e48
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -776,7 +866,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-register-db1e08f70071
+  name: barbican-register-ec845bb52e48
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -805,7 +895,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -816,7 +906,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: barbican-keystone
-          image: quay.io/airshipit/barbican:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/barbican:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -835,6 +927,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -866,7 +964,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -877,7 +975,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: barbican-keystone
-          image: quay.io/airshipit/barbican:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/barbican:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -896,6 +996,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -922,15 +1028,275 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: barbican-register-programs-e4de0cc4165c
+                  name: barbican-register-programs-bc8618388860
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-0ad1174fd44d
+# kubernetes:batch/v1:Job barbican-chart/Job/openstack/barbican-upgrade-check-1ecee0534709
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: barbican
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: barbican
+    app.kubernetes.io/part-of: genestack
+  name: barbican-upgrade-check-1ecee0534709
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-barbican-database: [unknown]
+        genestack.io/secret-barbican-keystone: [unknown]
+      labels:
+        app.kubernetes.io/component: upgrade-check
+        app.kubernetes.io/instance: barbican
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: barbican
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/upgrade_check.py
+            - "2026.1"
+            - quay.io/airshipit/barbican:2026.1-ubuntu_noble
+            - barbican-api
+            - /var/lib/openstack/bin/barbican-status
+            - upgrade
+            - check
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: barbican-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://barbican:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/barbican?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: barbican-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: barbican-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/barbican:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: upgrade-check
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/barbican
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/barbican
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: barbican-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://barbican:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/barbican?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: barbican-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: barbican-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/barbican:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/barbican
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/barbican
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: barbican-upgrade-check
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: barbican-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: barbican-upgrade-check-programs-1647df25b1d1
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-1f8a040147df
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -942,6 +1308,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -966,6 +1333,8 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
@@ -982,11 +1351,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -995,15 +1369,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -1012,23 +1401,220 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1123,10 +1709,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-api-programs-0ad1174fd44d
+  name: barbican-api-programs-1f8a040147df
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-conf-f50e789788ca
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-conf-36170c78ac4f
 apiVersion: v1
 data:
   barbican.conf: |
@@ -1142,7 +1728,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = barbican
     user_domain_name = service
     project_name = service
@@ -1152,12 +1738,13 @@ data:
     interface = internal
     service_type = key-manager
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
@@ -1179,7 +1766,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-conf-f50e789788ca
+  name: barbican-conf-36170c78ac4f
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-job-config
@@ -1198,7 +1785,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = barbican
     user_domain_name = service
     project_name = service
@@ -1208,12 +1795,13 @@ data:
     interface = internal
     service_type = key-manager
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
@@ -1408,6 +1996,26 @@ metadata:
   name: barbican-kek-programs-f1d052aadaeb
   namespace: openstack
 ---
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-policy-yaml-9427d81068b2
+apiVersion: v1
+data:
+  policy.yaml: |
+    secret_consumers:post: rule:secret_project_admin or (rule:secret_project_member and (rule:secret_owner or rule:secret_is_not_private)) or (role:member and rule:secret_acl_read)
+    secret_consumers:delete: rule:secret_project_admin or (rule:secret_project_member and (rule:secret_owner or rule:secret_is_not_private)) or (role:member and rule:secret_acl_read)
+    container_consumers:post: rule:container_project_admin or (rule:container_project_member and (rule:container_owner or rule:container_is_not_private)) or (role:member and rule:container_acl_read)
+    container_consumers:delete: rule:container_project_admin or (rule:container_project_member and (rule:container_owner or rule:container_is_not_private)) or (role:member and rule:container_acl_read)
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: barbican
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: barbican
+    app.kubernetes.io/part-of: genestack
+  name: barbican-policy-yaml-9427d81068b2
+  namespace: openstack
+---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-purge-py-d738d9ec1d79
 apiVersion: v1
 data:
@@ -1455,7 +2063,7 @@ metadata:
   name: barbican-purge-py-d738d9ec1d79
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-register-programs-e4de0cc4165c
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-register-programs-bc8618388860
 apiVersion: v1
 data:
   administrator.py: |
@@ -1743,8 +2351,8 @@ data:
           "name": "barbican",
           "endpoints": {
             "public": "https://key-manager.cloud.example.org",
-            "internal": "http://barbican-api.openstack.svc:9311",
-            "admin": "http://barbican-api.openstack.svc:9311"
+            "internal": "https://barbican-api.openstack.svc:9311",
+            "admin": "https://barbican-api.openstack.svc:9311"
           }
         }
       ]
@@ -1758,7 +2366,136 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-register-programs-e4de0cc4165c
+  name: barbican-register-programs-bc8618388860
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-upgrade-check-programs-1647df25b1d1
+apiVersion: v1
+data:
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  upgrade_check.py: |
+    """Asks a new release whether the cloud is ready for it, before anything is migrated.
+
+    upgrade_check.py RELEASE IMAGE DEPLOYMENT COMMAND...      DEPLOYMENT: the service's API, which says what runs
+
+    OBSOLETE_CHECK may name a check whose failure is ignored.
+    """
+
+    import os
+    import re
+    import subprocess
+    import sys
+    import urllib.error
+
+    import kubernetes_api
+
+    # Exit statuses of oslo.upgradecheck. Above them, a check could not be made.
+    WARNING = 1
+    FAILURE = 2
+
+
+    def running_image(deployment: str) -> str | None:
+        path = f"/apis/apps/v1/namespaces/{kubernetes_api.read('namespace')}/deployments/{deployment}"
+        try:
+            return kubernetes_api.call(path)["spec"]["template"]["spec"]["containers"][0]["image"]
+        except urllib.error.HTTPError as error:
+            if error.code == 404:
+                return None
+            raise
+
+
+    def is_upgrade(running: str | None, release: str, image: str) -> bool:
+        """Checks must not stand in the way of an installation, a changed option or a rollback."""
+        if running is None or running == image:
+            return False
+        named = re.search(r":(20\d\d\.[12])(?!\d)", running)
+        return named is None or named[1] < release
+
+
+    def passes(command: tuple[str, ...]) -> bool:
+        result = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+        print(result.stdout, end="", flush=True)
+        failed = re.findall(r"Check: (.*?) *\|\n\| Result: Failure", result.stdout)
+        if result.returncode == FAILURE and failed == [os.environ.get("OBSOLETE_CHECK")]:
+            print(f"The check {failed[0]} is obsolete, and is ignored.")
+            return True
+        # A program that cannot start has that status as well.
+        return result.returncode == 0 or (result.returncode == WARNING and "Result: Warning" in result.stdout)
+
+
+    def main(release: str, image: str, deployment: str, *command: str) -> None:
+        if not is_upgrade(running_image(deployment), release, image):
+            print("This is not an upgrade: nothing to check.")
+        elif not passes(command):
+            sys.exit(f"The cloud is not ready for {release}, and nothing was migrated; fix: resolve the failed checks above")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: barbican
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: barbican
+    app.kubernetes.io/part-of: genestack
+  name: barbican-upgrade-check-programs-1647df25b1d1
   namespace: openstack
 ---
 # kubernetes:core/v1:Service barbican-chart/Service/openstack/barbican-api
@@ -1814,6 +2551,20 @@ metadata:
   name: barbican-kek
   namespace: openstack
 ---
+# kubernetes:core/v1:ServiceAccount barbican-chart/ServiceAccount/openstack/barbican-upgrade-check
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: barbican
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: barbican
+    app.kubernetes.io/part-of: genestack
+  name: barbican-upgrade-check
+  namespace: openstack
+---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy barbican-chart/NetworkPolicy/openstack/barbican
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -1841,6 +2592,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:
@@ -1949,6 +2714,33 @@ spec:
   policyTypes:
     - Egress
 ---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy barbican-chart/NetworkPolicy/openstack/barbican-upgrade-check-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: barbican
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: barbican
+    app.kubernetes.io/part-of: genestack
+  name: barbican-upgrade-check-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: upgrade-check
+      app.kubernetes.io/instance: barbican
+      app.kubernetes.io/name: barbican
+  policyTypes:
+    - Egress
+---
 # kubernetes:policy/v1:PodDisruptionBudget barbican-chart/PodDisruptionBudget/openstack/barbican-api
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -1983,7 +2775,7 @@ metadata:
   name: barbican-jobs
   namespace: openstack
 spec:
-  minAvailable: 3
+  minAvailable: 4
   selector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -1992,6 +2784,7 @@ spec:
           - db-sync
           - kek
           - register
+          - upgrade-check
     matchLabels:
       app.kubernetes.io/instance: barbican
       app.kubernetes.io/name: barbican
@@ -2019,6 +2812,28 @@ rules:
       - get
       - patch
 ---
+# kubernetes:rbac.authorization.k8s.io/v1:Role barbican-chart/Role/openstack/barbican-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: barbican
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: barbican
+    app.kubernetes.io/part-of: genestack
+  name: barbican-upgrade-check
+  namespace: openstack
+rules:
+  - apiGroups:
+      - apps
+    resourceNames:
+      - barbican-api
+    resources:
+      - deployments
+    verbs:
+      - get
+---
 # kubernetes:rbac.authorization.k8s.io/v1:RoleBinding barbican-chart/RoleBinding/openstack/barbican-kek
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -2038,6 +2853,27 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: barbican-kek
+    namespace: openstack
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding barbican-chart/RoleBinding/openstack/barbican-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: barbican
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: barbican
+    app.kubernetes.io/part-of: genestack
+  name: barbican-upgrade-check
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: barbican-upgrade-check
+subjects:
+  - kind: ServiceAccount
+    name: barbican-upgrade-check
     namespace: openstack
 ---
 # kubernetes:core/v1:Secret database-barbican-secret

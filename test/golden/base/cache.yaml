@@ -19,7 +19,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/configuration: 3db1d1f038648ff65aef8a1897e0ca9619d1e72866ec4de68b707a90f3f179de
+        checksum/configuration: 27041f3b7f015dcedbfd2783548c086382ba4d24ec9bd357c6efc09fca61e259
       labels:
         app.kubernetes.io/component: proxy
         app.kubernetes.io/instance: cache
@@ -70,6 +70,9 @@ spec:
             - mountPath: /etc/memcached-proxy
               name: configuration
               readOnly: true
+            - mountPath: /etc/trust
+              name: trust
+              readOnly: true
       enableServiceLinks: true
       priorityClassName: system-node-critical
       securityContext:
@@ -83,6 +86,12 @@ spec:
         - configMap:
             name: cache-proxy
           name: configuration
+        - name: trust
+          secret:
+            items:
+              - key: ca.crt
+                path: ca.crt
+            secretName: internal-client
   updateStrategy:
     rollingUpdate:
       maxSurge: 10%
@@ -126,6 +135,8 @@ spec:
             - --conn-limit=4096
             - --port=11211
             - --udp-port=0
+            - --enable-ssl
+            - --extended=ssl_chain_cert=/etc/certificate/tls.crt,ssl_key=/etc/certificate/tls.key
           command:
             - memcached
           image: docker.io/library/memcached:1.6.38
@@ -160,9 +171,14 @@ spec:
             periodSeconds: 1
             tcpSocket:
               port: memcached
+          volumeMounts:
+            - mountPath: /etc/certificate
+              name: certificate
+              readOnly: true
       enableServiceLinks: false
       priorityClassName: openstack-infrastructure
       securityContext:
+        fsGroup: 11211
         runAsGroup: 11211
         runAsNonRoot: true
         runAsUser: 11211
@@ -188,6 +204,11 @@ spec:
           nodeTaintsPolicy: Honor
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: cache-tls
 ---
 # kubernetes:core/v1:ConfigMap cache-chart/ConfigMap/openstack/cache-proxy
 apiVersion: v1
@@ -207,19 +228,19 @@ data:
       timeout server 1h
       # A client goes on without a server that is away, as soon as it is told.
       retries 0
-      default-server inter 2s fall 2 rise 1 on-marked-down shutdown-sessions tcp-ut 6s
+      default-server inter 2s fall 2 rise 1 on-marked-down shutdown-sessions tcp-ut 6s ssl verify required ca-file /etc/trust/ca.crt
 
     listen cache-0
       bind :11211
-      server cache-0 "${CACHE_0_SERVICE_HOST}:11211" check
+      server cache-0 "${CACHE_0_SERVICE_HOST}:11211" check verifyhost cache.openstack.svc
 
     listen cache-1
       bind :11212
-      server cache-1 "${CACHE_1_SERVICE_HOST}:11211" check
+      server cache-1 "${CACHE_1_SERVICE_HOST}:11211" check verifyhost cache.openstack.svc
 
     listen cache-2
       bind :11213
-      server cache-2 "${CACHE_2_SERVICE_HOST}:11211" check
+      server cache-2 "${CACHE_2_SERVICE_HOST}:11211" check verifyhost cache.openstack.svc
 kind: ConfigMap
 metadata:
   labels:

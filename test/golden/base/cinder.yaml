@@ -64,14 +64,14 @@ spec:
                   key: password
                   name: cinder-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: cinder-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -98,8 +98,14 @@ spec:
                   key: password
                   name: cinder-keystone
             - name: OS_COORDINATION__BACKEND_URL
-              value: mysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder
-          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+              value: mysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: OS_DATABASE__SLAVE_CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: OS_DATABASE__MYSQL_WSREP_SYNC_WAIT
+              value: "1"
+            - name: OS_DATABASE__SYNCHRONOUS_READER
+              value: "false"
+          image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -151,16 +157,20 @@ spec:
             - mountPath: /etc/cinder
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
             - mountPath: /var/lib/cinder
               name: state
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "8776"
@@ -168,6 +178,8 @@ spec:
               value: "18776"
             - name: REQUESTS
               value: "2"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -176,7 +188,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 8776; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 8776
@@ -186,7 +198,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -201,6 +213,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       initContainers:
@@ -235,14 +250,14 @@ spec:
                   key: password
                   name: cinder-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: cinder-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -269,8 +284,14 @@ spec:
                   key: password
                   name: cinder-keystone
             - name: OS_COORDINATION__BACKEND_URL
-              value: mysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder
-          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+              value: mysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: OS_DATABASE__SLAVE_CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: OS_DATABASE__MYSQL_WSREP_SYNC_WAIT
+              value: "1"
+            - name: OS_DATABASE__SYNCHRONOUS_READER
+              value: "false"
+          image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -291,6 +312,12 @@ spec:
               name: tmp
             - mountPath: /etc/cinder
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -342,16 +369,28 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: cinder-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-0b289a9d638e
+                  name: cinder-conf-e2fecf20399d
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: cinder-api-programs-0ad1174fd44d
+                  name: cinder-api-programs-1f8a040147df
         - emptyDir: {}
           name: state
 ---
@@ -402,14 +441,14 @@ spec:
                   key: password
                   name: cinder-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: cinder-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -441,7 +480,7 @@ spec:
               value: "4"
             - name: OS_DATABASE__POOL_TIMEOUT
               value: "300"
-          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -451,7 +490,7 @@ spec:
                 - /programs/connected.py
                 - alive
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 3
             periodSeconds: 60
             timeoutSeconds: 20
@@ -464,7 +503,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 2
             periodSeconds: 30
             timeoutSeconds: 10
@@ -488,7 +527,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 30
             periodSeconds: 10
             timeoutSeconds: 5
@@ -498,6 +537,12 @@ spec:
               name: tmp
             - mountPath: /etc/cinder
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -541,7 +586,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-0b289a9d638e
+                  name: cinder-conf-e2fecf20399d
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -639,14 +692,14 @@ spec:
                       key: password
                       name: cinder-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: cinder-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -672,7 +725,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: cinder-keystone
-              image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: db-purge
               resources:
@@ -693,6 +748,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/cinder
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /var/lib/cinder
                   name: state
@@ -729,14 +790,14 @@ spec:
                       key: password
                       name: cinder-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: cinder-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -762,7 +823,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: cinder-keystone
-              image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -784,6 +847,12 @@ spec:
                 - mountPath: /etc/cinder
                   name: config
                   readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
+                  readOnly: true
                 - mountPath: /var/lib/cinder
                   name: state
             - command:
@@ -797,14 +866,14 @@ spec:
                       key: password
                       name: cinder-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: cinder-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -830,7 +899,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: cinder-keystone
-              image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: update-service
               resources:
@@ -851,6 +922,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/cinder
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /var/lib/cinder
                   name: state
@@ -880,7 +957,15 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: cinder-conf-0b289a9d638e
+                      name: cinder-conf-e2fecf20399d
+            - name: database-tls
+              secret:
+                defaultMode: 288
+                secretName: database-ca-bundle
+            - name: internal-tls
+              secret:
+                defaultMode: 288
+                secretName: internal-client
             - emptyDir: {}
               name: state
   schedule: 50 1 * * *
@@ -938,14 +1023,14 @@ spec:
                       key: password
                       name: cinder-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: cinder-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -971,7 +1056,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: cinder-keystone
-              image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: service-clean
               resources:
@@ -992,6 +1079,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/cinder
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /programs
                   name: programs
@@ -1033,14 +1126,14 @@ spec:
                       key: password
                       name: cinder-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+                  value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: cinder-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+                  value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -1066,7 +1159,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: cinder-keystone
-              image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -1087,6 +1182,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/cinder
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /programs
                   name: programs
@@ -1119,7 +1220,15 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: cinder-conf-0b289a9d638e
+                      name: cinder-conf-e2fecf20399d
+            - name: database-tls
+              secret:
+                defaultMode: 288
+                secretName: database-ca-bundle
+            - name: internal-tls
+              secret:
+                defaultMode: 288
+                secretName: internal-client
             - name: programs
               projected:
                 sources:
@@ -1132,7 +1241,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-fe767f36690b
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-db-sync-9d0a44a115e0
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1144,7 +1253,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-db-sync-fe767f36690b
+  name: cinder-db-sync-9d0a44a115e0
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1180,14 +1289,14 @@ spec:
                   key: password
                   name: cinder-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: cinder-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1213,7 +1322,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -1234,6 +1345,12 @@ spec:
               name: tmp
             - mountPath: /etc/cinder
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/cinder
               name: state
@@ -1270,14 +1387,14 @@ spec:
                   key: password
                   name: cinder-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: cinder-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1303,7 +1420,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1324,6 +1443,12 @@ spec:
               name: tmp
             - mountPath: /etc/cinder
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/cinder
               name: state
@@ -1355,10 +1480,18 @@ spec:
             sources:
               - configMap:
                   name: cinder-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-96c183e08115
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-105928cc699d
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1370,7 +1503,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-online-migrations-96c183e08115
+  name: cinder-online-migrations-105928cc699d
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1406,14 +1539,14 @@ spec:
                   key: password
                   name: cinder-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: cinder-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1439,7 +1572,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: online-migrations
           resources:
@@ -1460,6 +1595,12 @@ spec:
               name: tmp
             - mountPath: /etc/cinder
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/cinder
               name: state
@@ -1496,14 +1637,14 @@ spec:
                   key: password
                   name: cinder-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: cinder-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1529,7 +1670,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1550,6 +1693,12 @@ spec:
               name: tmp
             - mountPath: /etc/cinder
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/cinder
               name: state
@@ -1581,10 +1730,18 @@ spec:
             sources:
               - configMap:
                   name: cinder-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-1ed294bf7ba0
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-register-ae8fe844960e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1596,7 +1753,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-1ed294bf7ba0
+  name: cinder-register-ae8fe844960e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1625,7 +1782,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1636,7 +1793,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -1655,6 +1814,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1686,7 +1851,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1697,7 +1862,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1716,6 +1883,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1742,13 +1915,291 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: cinder-register-programs-5ed5a2e4d61e
+                  name: cinder-register-programs-b3db3341245d
 ---
-# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-66fc0675936e
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-upgrade-check-e8215374ba62
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-upgrade-check-e8215374ba62
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-cinder-database: [unknown]
+        genestack.io/secret-cinder-keystone: [unknown]
+        genestack.io/secret-cinder-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: upgrade-check
+        app.kubernetes.io/instance: cinder
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: cinder
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/upgrade_check.py
+            - "2026.1"
+            - quay.io/airshipit/cinder:2026.1-ubuntu_noble
+            - cinder-api
+            - /var/lib/openstack/bin/cinder-status
+            - upgrade
+            - check
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OBSOLETE_CHECK
+              value: Service UUIDs
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: upgrade-check
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OBSOLETE_CHECK
+              value: Service UUIDs
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: cinder-upgrade-check
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: cinder-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: cinder-upgrade-check-programs-1647df25b1d1
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-volume-types-68c4139bbb3f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1760,7 +2211,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-volume-types-66fc0675936e
+  name: cinder-volume-types-68c4139bbb3f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1795,14 +2246,14 @@ spec:
                   key: password
                   name: cinder-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: cinder-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1828,7 +2279,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: volume-types
           resources:
@@ -1849,6 +2302,12 @@ spec:
               name: tmp
             - mountPath: /etc/cinder
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -1888,14 +2347,14 @@ spec:
                   key: password
                   name: cinder-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: cinder-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/cinder
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1921,7 +2380,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: cinder-keystone
-          image: quay.io/airshipit/cinder:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/cinder:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1942,6 +2403,12 @@ spec:
               name: tmp
             - mountPath: /etc/cinder
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -1976,6 +2443,14 @@ spec:
             sources:
               - configMap:
                   name: cinder-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -1984,9 +2459,40 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-0ad1174fd44d
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-1f8a040147df
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -1998,6 +2504,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -2022,6 +2529,8 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
@@ -2038,11 +2547,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -2051,15 +2565,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -2068,23 +2597,220 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -2179,10 +2905,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-api-programs-0ad1174fd44d
+  name: cinder-api-programs-1f8a040147df
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-0b289a9d638e
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-e2fecf20399d
 apiVersion: v1
 data:
   cinder.conf: |
@@ -2193,6 +2919,7 @@ data:
     api_paste_config = /var/lib/openstack/etc/cinder/api-paste.ini
     resource_query_filters_file = /var/lib/openstack/etc/cinder/resource_filters.json
     rootwrap_config = /var/lib/openstack/etc/cinder/rootwrap.conf
+    glance_ca_certificates_file = /etc/internal-tls/ca.crt
 
     [database]
     connection_recycle_time = 60
@@ -2205,6 +2932,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = cinder
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -2218,7 +2947,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = cinder
     user_domain_name = service
     project_name = service
@@ -2228,42 +2957,49 @@ data:
     interface = internal
     service_type = volumev3
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [nova]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = cinder
     user_domain_name = service
     project_name = service
     project_domain_name = service
     interface = internal
     region_name = RegionOne
+    cafile = /etc/internal-tls/ca.crt
 
     [service_user]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = cinder
     user_domain_name = service
     project_name = service
     project_domain_name = service
     send_service_user_token = true
+    cafile = /etc/internal-tls/ca.crt
 
     [barbican_service_user]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = cinder
     user_domain_name = service
     project_name = service
     project_domain_name = service
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
+
+    [oslo_policy]
+    enforce_new_defaults = true
 
     [key_manager]
     backend = barbican
@@ -2271,8 +3007,10 @@ data:
     [barbican]
     barbican_endpoint_type = internal
     barbican_region_name = RegionOne
-    auth_endpoint = http://keystone-api.openstack.svc:5000/v3
+    auth_endpoint = https://keystone-api.openstack.svc:5000/v3
     send_service_user_token = true
+    cafile = /etc/internal-tls/ca.crt
+    verify_ssl_path = /etc/internal-tls/ca.crt
 immutable: true
 kind: ConfigMap
 metadata:
@@ -2282,7 +3020,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-conf-0b289a9d638e
+  name: cinder-conf-e2fecf20399d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-connected-py-3b29902a4fbc
@@ -2386,6 +3124,7 @@ data:
     api_paste_config = /var/lib/openstack/etc/cinder/api-paste.ini
     resource_query_filters_file = /var/lib/openstack/etc/cinder/resource_filters.json
     rootwrap_config = /var/lib/openstack/etc/cinder/rootwrap.conf
+    glance_ca_certificates_file = /etc/internal-tls/ca.crt
 
     [database]
     connection_recycle_time = 60
@@ -2398,6 +3137,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = cinder
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -2411,7 +3152,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = cinder
     user_domain_name = service
     project_name = service
@@ -2421,42 +3162,49 @@ data:
     interface = internal
     service_type = volumev3
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [nova]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = cinder
     user_domain_name = service
     project_name = service
     project_domain_name = service
     interface = internal
     region_name = RegionOne
+    cafile = /etc/internal-tls/ca.crt
 
     [service_user]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = cinder
     user_domain_name = service
     project_name = service
     project_domain_name = service
     send_service_user_token = true
+    cafile = /etc/internal-tls/ca.crt
 
     [barbican_service_user]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = cinder
     user_domain_name = service
     project_name = service
     project_domain_name = service
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
+
+    [oslo_policy]
+    enforce_new_defaults = true
 
     [key_manager]
     backend = barbican
@@ -2464,8 +3212,10 @@ data:
     [barbican]
     barbican_endpoint_type = internal
     barbican_region_name = RegionOne
-    auth_endpoint = http://keystone-api.openstack.svc:5000/v3
+    auth_endpoint = https://keystone-api.openstack.svc:5000/v3
     send_service_user_token = true
+    cafile = /etc/internal-tls/ca.crt
+    verify_ssl_path = /etc/internal-tls/ca.crt
 kind: ConfigMap
 metadata:
   labels:
@@ -2477,7 +3227,7 @@ metadata:
   name: cinder-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-5ed5a2e4d61e
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-register-programs-b3db3341245d
 apiVersion: v1
 data:
   administrator.py: |
@@ -2763,8 +3513,8 @@ data:
           "name": "cinderv3",
           "endpoints": {
             "public": "https://block-storage.cloud.example.org/v3/%(project_id)s",
-            "internal": "http://cinder-api.openstack.svc:8776/v3/%(project_id)s",
-            "admin": "http://cinder-api.openstack.svc:8776/v3/%(project_id)s"
+            "internal": "https://cinder-api.openstack.svc:8776/v3/%(project_id)s",
+            "admin": "https://cinder-api.openstack.svc:8776/v3/%(project_id)s"
           }
         },
         {
@@ -2772,8 +3522,8 @@ data:
           "name": "cinder",
           "endpoints": {
             "public": "https://block-storage.cloud.example.org/v3/%(project_id)s",
-            "internal": "http://cinder-api.openstack.svc:8776/v3/%(project_id)s",
-            "admin": "http://cinder-api.openstack.svc:8776/v3/%(project_id)s"
+            "internal": "https://cinder-api.openstack.svc:8776/v3/%(project_id)s",
+            "admin": "https://cinder-api.openstack.svc:8776/v3/%(project_id)s"
           }
         }
       ]
@@ -2787,7 +3537,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-register-programs-5ed5a2e4d61e
+  name: cinder-register-programs-b3db3341245d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-service-clean-programs-9cba104e0bce
@@ -2881,6 +3631,135 @@ metadata:
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
   name: cinder-service-clean-programs-9cba104e0bce
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-upgrade-check-programs-1647df25b1d1
+apiVersion: v1
+data:
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  upgrade_check.py: |
+    """Asks a new release whether the cloud is ready for it, before anything is migrated.
+
+    upgrade_check.py RELEASE IMAGE DEPLOYMENT COMMAND...      DEPLOYMENT: the service's API, which says what runs
+
+    OBSOLETE_CHECK may name a check whose failure is ignored.
+    """
+
+    import os
+    import re
+    import subprocess
+    import sys
+    import urllib.error
+
+    import kubernetes_api
+
+    # Exit statuses of oslo.upgradecheck. Above them, a check could not be made.
+    WARNING = 1
+    FAILURE = 2
+
+
+    def running_image(deployment: str) -> str | None:
+        path = f"/apis/apps/v1/namespaces/{kubernetes_api.read('namespace')}/deployments/{deployment}"
+        try:
+            return kubernetes_api.call(path)["spec"]["template"]["spec"]["containers"][0]["image"]
+        except urllib.error.HTTPError as error:
+            if error.code == 404:
+                return None
+            raise
+
+
+    def is_upgrade(running: str | None, release: str, image: str) -> bool:
+        """Checks must not stand in the way of an installation, a changed option or a rollback."""
+        if running is None or running == image:
+            return False
+        named = re.search(r":(20\d\d\.[12])(?!\d)", running)
+        return named is None or named[1] < release
+
+
+    def passes(command: tuple[str, ...]) -> bool:
+        result = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+        print(result.stdout, end="", flush=True)
+        failed = re.findall(r"Check: (.*?) *\|\n\| Result: Failure", result.stdout)
+        if result.returncode == FAILURE and failed == [os.environ.get("OBSOLETE_CHECK")]:
+            print(f"The check {failed[0]} is obsolete, and is ignored.")
+            return True
+        # A program that cannot start has that status as well.
+        return result.returncode == 0 or (result.returncode == WARNING and "Result: Warning" in result.stdout)
+
+
+    def main(release: str, image: str, deployment: str, *command: str) -> None:
+        if not is_upgrade(running_image(deployment), release, image):
+            print("This is not an upgrade: nothing to check.")
+        elif not passes(command):
+            sys.exit(f"The cloud is not ready for {release}, and nothing was migrated; fix: resolve the failed checks above")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-upgrade-check-programs-1647df25b1d1
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-volume-types-programs-317fb7c3de96
@@ -3015,6 +3894,20 @@ metadata:
   name: cinder
   namespace: openstack
 ---
+# kubernetes:core/v1:ServiceAccount cinder-chart/ServiceAccount/openstack/cinder-upgrade-check
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-upgrade-check
+  namespace: openstack
+---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy cinder-chart/NetworkPolicy/openstack/cinder
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -3063,6 +3956,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:
@@ -3165,6 +4072,33 @@ spec:
   policyTypes:
     - Ingress
 ---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy cinder-chart/NetworkPolicy/openstack/cinder-upgrade-check-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-upgrade-check-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: upgrade-check
+      app.kubernetes.io/instance: cinder
+      app.kubernetes.io/name: cinder
+  policyTypes:
+    - Egress
+---
 # kubernetes:policy/v1:PodDisruptionBudget cinder-chart/PodDisruptionBudget/openstack/cinder-api
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -3199,7 +4133,7 @@ metadata:
   name: cinder-jobs
   namespace: openstack
 spec:
-  minAvailable: 4
+  minAvailable: 5
   selector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -3208,6 +4142,7 @@ spec:
           - db-sync
           - online-migrations
           - register
+          - upgrade-check
           - volume-types
     matchLabels:
       app.kubernetes.io/instance: cinder
@@ -3233,6 +4168,49 @@ spec:
       app.kubernetes.io/instance: cinder
       app.kubernetes.io/name: cinder
   unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:rbac.authorization.k8s.io/v1:Role cinder-chart/Role/openstack/cinder-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-upgrade-check
+  namespace: openstack
+rules:
+  - apiGroups:
+      - apps
+    resourceNames:
+      - cinder-api
+    resources:
+      - deployments
+    verbs:
+      - get
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding cinder-chart/RoleBinding/openstack/cinder-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-upgrade-check
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: cinder-upgrade-check
+subjects:
+  - kind: ServiceAccount
+    name: cinder-upgrade-check
+    namespace: openstack
 ---
 # kubernetes:core/v1:Secret database-cinder-secret
 apiVersion: v1

@@ -443,6 +443,7 @@ spec:
     - mariadb
   galera:
     agent:
+      image: ghcr.io/mariadb-operator/mariadb-operator:25.10.4
       resources:
         requests:
           cpu: 100m
@@ -450,6 +451,8 @@ spec:
     config:
       reuseStorageVolume: true
     enabled: true
+    initContainer:
+      image: ghcr.io/mariadb-operator/mariadb-operator:25.10.4
     primary:
       autoFailover: true
     recovery:
@@ -543,7 +546,7 @@ spec:
       topologyKey: topology.kubernetes.io/zone
       whenUnsatisfiable: ScheduleAnyway
   updateStrategy:
-    autoUpdateDataPlane: true
+    autoUpdateDataPlane: false
     type: ReplicasFirstPrimaryLast
 ---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy database-networkpolicy

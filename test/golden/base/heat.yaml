@@ -55,7 +55,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
-            - --set=application=heat.httpd.heat_api:init_application
+            - --set=application=heat.api.openstack.wsgi:init_application
           env:
             - name: QUEUE_PASSWORD
               valueFrom:
@@ -63,8 +63,13 @@ spec:
                   key: password
                   name: heat-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/heat
+              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/heat
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_EC2AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
@@ -81,7 +86,7 @@ spec:
                   name: heat-keystone
             - name: OS_OSLO_POLICY__POLICY_FILE
               value: policy.yaml
-          image: quay.io/airshipit/heat:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/heat:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -133,16 +138,20 @@ spec:
             - mountPath: /etc/heat
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
             - mountPath: /var/lib/heat
               name: state
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "8004"
@@ -150,6 +159,8 @@ spec:
               value: "18004"
             - name: REQUESTS
               value: "4"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -158,7 +169,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 8004; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 8004
@@ -168,7 +179,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -183,6 +194,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -230,18 +244,30 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: heat-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: heat-conf-bb8d65c15ac2
+                  name: heat-conf-d6787e9d53b4
               - configMap:
-                  name: heat-policy-yaml-39d75b590d1b
+                  name: heat-policy-yaml-7f8da5524c4f
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: heat-api-programs-0ad1174fd44d
+                  name: heat-api-programs-1f8a040147df
         - emptyDir: {}
           name: state
 ---
@@ -303,7 +329,7 @@ spec:
             - --harakiri=300
             - --log-x-forwarded-for
             - --disable-logging
-            - --set=application=heat_cfn:init_application
+            - --set=application=heat_cfn_api:init_application
           env:
             - name: QUEUE_PASSWORD
               valueFrom:
@@ -311,8 +337,13 @@ spec:
                   key: password
                   name: heat-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/heat
+              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/heat
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_EC2AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
@@ -329,7 +360,9 @@ spec:
                   name: heat-keystone
             - name: OS_OSLO_POLICY__POLICY_FILE
               value: policy.yaml
-          image: quay.io/airshipit/heat:2024.1-ubuntu_jammy
+            - name: OS_EC2AUTHTOKEN__ENDPOINT_OVERRIDE
+              value: https://keystone-api.openstack.svc:5000
+          image: quay.io/airshipit/heat:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -381,16 +414,20 @@ spec:
             - mountPath: /etc/heat
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
             - mountPath: /var/lib/heat
               name: state
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "8000"
@@ -398,6 +435,8 @@ spec:
               value: "18000"
             - name: REQUESTS
               value: "4"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -406,7 +445,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 8000; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 8000
@@ -416,7 +455,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -431,6 +470,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -478,18 +520,30 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: heat-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: heat-conf-bb8d65c15ac2
+                  name: heat-conf-d6787e9d53b4
               - configMap:
-                  name: heat-policy-yaml-39d75b590d1b
+                  name: heat-policy-yaml-7f8da5524c4f
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: heat-cfn-programs-83cb1c830735
+                  name: heat-cfn-programs-579228b9c74c
         - emptyDir: {}
           name: state
 ---
@@ -541,15 +595,20 @@ spec:
                   key: password
                   name: heat-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4
+              value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: heat-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/heat
+              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/heat
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_EC2AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
@@ -578,7 +637,17 @@ spec:
                   name: heat-domain-admin
             - name: OS_DEFAULT__GRACEFUL_SHUTDOWN_TIMEOUT
               value: "600"
-          image: quay.io/airshipit/heat:2024.1-ubuntu_jammy
+            - name: OS_DATABASE__SLAVE_CONNECTION
+              value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/heat?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: OS_DATABASE__MYSQL_WSREP_SYNC_WAIT
+              value: "1"
+            - name: OS_DATABASE__SYNCHRONOUS_READER
+              value: "false"
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+            - name: INTERNAL_CA_ISSUER
+              value: internal
+          image: quay.io/airshipit/heat:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -586,7 +655,7 @@ spec:
                 command:
                   - /var/lib/openstack/bin/python
                   - /programs/stop_disconnected.py
-                  - "5672"
+                  - "5671"
           livenessProbe:
             exec:
               command:
@@ -595,7 +664,7 @@ spec:
                 - /programs/connected.py
                 - alive
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 3
             periodSeconds: 60
             timeoutSeconds: 20
@@ -608,7 +677,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 2
             periodSeconds: 30
             timeoutSeconds: 10
@@ -632,7 +701,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 30
             periodSeconds: 10
             timeoutSeconds: 5
@@ -643,12 +712,128 @@ spec:
             - mountPath: /etc/heat
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
             - mountPath: /var/lib/heat
               name: state
+            - mountPath: /etc/internal-tls
+              name: trust-bundle
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - sh
+            - -c
+            - |
+              set -eu
+              bundle=$1 python=$2
+              shift 2
+              public=/etc/ssl/certs/ca-certificates.crt
+              [ -s "$public" ] || public=$("$python" -m certifi)
+              for file in "$public" "$@"; do
+                if [ -s "$file" ]; then cat "$file" && echo; fi
+              done >"$bundle"
+            - trust-bundle
+            - /etc/internal-tls/ca.crt
+            - /var/lib/openstack/bin/python
+            - /etc/internal-ca/ca.crt
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/heat
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_EC2AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_TRUSTEE__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
+            - name: OS_DEFAULT__AUTH_ENCRYPTION_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: key
+                  name: heat-encryption
+            - name: OS_DEFAULT__STACK_DOMAIN_ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-domain-admin
+            - name: OS_DEFAULT__GRACEFUL_SHUTDOWN_TIMEOUT
+              value: "600"
+            - name: OS_DATABASE__SLAVE_CONNECTION
+              value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/heat?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: OS_DATABASE__MYSQL_WSREP_SYNC_WAIT
+              value: "1"
+            - name: OS_DATABASE__SYNCHRONOUS_READER
+              value: "false"
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+            - name: INTERNAL_CA_ISSUER
+              value: internal
+          image: quay.io/airshipit/heat:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: trust-bundle
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/heat
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-ca
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/heat
+              name: state
+            - mountPath: /etc/internal-tls
+              name: trust-bundle
       securityContext:
         fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
@@ -685,9 +870,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-conf-bb8d65c15ac2
+                  name: heat-conf-d6787e9d53b4
               - configMap:
-                  name: heat-policy-yaml-39d75b590d1b
+                  name: heat-policy-yaml-7f8da5524c4f
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
         - name: programs
           projected:
             sources:
@@ -695,6 +884,13 @@ spec:
                   name: heat-engine-programs-9e5ccaab7d86
         - emptyDir: {}
           name: state
+        - emptyDir:
+            sizeLimit: 16Mi
+          name: trust-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
   updateStrategy:
     type: RollingUpdate
 ---
@@ -826,15 +1022,20 @@ spec:
                       key: password
                       name: heat-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4
+                  value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: heat-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/heat
+                  value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/heat
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-keystone
+                - name: OS_EC2AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
@@ -849,7 +1050,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: heat-keystone
-              image: quay.io/airshipit/heat:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/heat:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: purge-deleted
               resources:
@@ -870,6 +1073,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/heat
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /var/lib/heat
                   name: state
@@ -906,15 +1115,20 @@ spec:
                       key: password
                       name: heat-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4
+                  value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: heat-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/heat
+                  value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/heat
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-keystone
+                - name: OS_EC2AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
@@ -929,7 +1143,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: heat-keystone
-              image: quay.io/airshipit/heat:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/heat:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -950,6 +1166,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/heat
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /var/lib/heat
                   name: state
@@ -979,7 +1201,15 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-bb8d65c15ac2
+                      name: heat-conf-d6787e9d53b4
+            - name: database-tls
+              secret:
+                defaultMode: 288
+                secretName: database-ca-bundle
+            - name: internal-tls
+              secret:
+                defaultMode: 288
+                secretName: internal-client
             - emptyDir: {}
               name: state
   schedule: 20 1 * * *
@@ -1033,15 +1263,20 @@ spec:
                       key: password
                       name: heat-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4
+                  value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: heat-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/heat
+                  value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/heat
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-keystone
+                - name: OS_EC2AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
@@ -1056,7 +1291,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: heat-keystone
-              image: quay.io/airshipit/heat:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/heat:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: service-clean
               resources:
@@ -1077,6 +1314,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/heat
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /var/lib/heat
                   name: state
@@ -1113,15 +1356,20 @@ spec:
                       key: password
                       name: heat-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4
+                  value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: heat-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/heat
+                  value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/heat
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: heat-keystone
+                - name: OS_EC2AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
@@ -1136,7 +1384,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: heat-keystone
-              image: quay.io/airshipit/heat:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/heat:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -1157,6 +1407,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/heat
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /var/lib/heat
                   name: state
@@ -1186,7 +1442,15 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: heat-conf-bb8d65c15ac2
+                      name: heat-conf-d6787e9d53b4
+            - name: database-tls
+              secret:
+                defaultMode: 288
+                secretName: database-ca-bundle
+            - name: internal-tls
+              secret:
+                defaultMode: 288
+                secretName: internal-client
             - emptyDir: {}
               name: state
   schedule: 15 * * * *
@@ -1194,7 +1458,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-db-sync-0bf72506e416
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-db-sync-7f449f41d904
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1206,7 +1470,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-db-sync-0bf72506e416
+  name: heat-db-sync-7f449f41d904
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1241,15 +1505,20 @@ spec:
                   key: password
                   name: heat-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4
+              value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: heat-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/heat
+              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/heat
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_EC2AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
@@ -1264,7 +1533,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: heat-keystone
-          image: quay.io/airshipit/heat:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/heat:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -1285,6 +1556,12 @@ spec:
               name: tmp
             - mountPath: /etc/heat
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/heat
               name: state
@@ -1321,15 +1598,20 @@ spec:
                   key: password
                   name: heat-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4
+              value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: heat-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/heat
+              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/heat
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_EC2AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
@@ -1344,7 +1626,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: heat-keystone
-          image: quay.io/airshipit/heat:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/heat:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1365,6 +1649,12 @@ spec:
               name: tmp
             - mountPath: /etc/heat
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/heat
               name: state
@@ -1396,10 +1686,18 @@ spec:
             sources:
               - configMap:
                   name: heat-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-encryption-a4a2abcbbc1e
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-encryption-bb15cad324c3
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1411,7 +1709,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-encryption-a4a2abcbbc1e
+  name: heat-encryption-bb15cad324c3
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1439,7 +1737,10 @@ spec:
             - heat-encryption
             - key
             - "{hex}"
-          image: quay.io/airshipit/heat:2024.1-ubuntu_jammy
+          env:
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/heat:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: encryption
           resources:
@@ -1460,6 +1761,12 @@ spec:
               name: tmp
             - mountPath: /etc/heat
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -1495,6 +1802,14 @@ spec:
             sources:
               - configMap:
                   name: heat-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -1503,7 +1818,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-8a9235fab2ba
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-register-ee2e3e14ea6b
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1515,7 +1830,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-register-8a9235fab2ba
+  name: heat-register-ee2e3e14ea6b
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1545,7 +1860,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1561,7 +1876,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: heat-domain-admin
-          image: quay.io/airshipit/heat:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/heat:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -1580,6 +1897,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1611,7 +1934,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1627,7 +1950,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: heat-domain-admin
-          image: quay.io/airshipit/heat:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/heat:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1646,6 +1971,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1672,15 +2003,310 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: heat-register-programs-3be1942c8537
+                  name: heat-register-programs-57cf447fc236
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-0ad1174fd44d
+# kubernetes:batch/v1:Job heat-chart/Job/openstack/heat-upgrade-check-cbeb3e39a59b
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-upgrade-check-cbeb3e39a59b
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-heat-database: [unknown]
+        genestack.io/secret-heat-keystone: [unknown]
+        genestack.io/secret-heat-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: upgrade-check
+        app.kubernetes.io/instance: heat
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: heat
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/upgrade_check.py
+            - "2026.1"
+            - quay.io/airshipit/heat:2026.1-ubuntu_noble
+            - heat-api
+            - /var/lib/openstack/bin/heat-status
+            - upgrade
+            - check
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/heat
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_EC2AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_TRUSTEE__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/heat:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: upgrade-check
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/heat
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/heat
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://heat:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/heat?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://heat:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/heat
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_EC2AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_TRUSTEE__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: heat-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/heat:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/heat
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/heat
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: heat-upgrade-check
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: heat-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: heat-upgrade-check-programs-1647df25b1d1
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-1f8a040147df
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -1692,6 +2318,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -1716,6 +2343,8 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
@@ -1732,11 +2361,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1745,15 +2379,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -1762,23 +2411,220 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1873,12 +2719,43 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-api-programs-0ad1174fd44d
+  name: heat-api-programs-1f8a040147df
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-83cb1c830735
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-579228b9c74c
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -1890,6 +2767,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -1914,46 +2792,48 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
-  heat_cfn.py: |
-    """Heat's CloudFormation API (until 2024.2) for uWSGI, authenticated as the service user when it verifies a signature.
+  heat_cfn_api.py: |
+    """Heat's CloudFormation API (from 2025.1) for uWSGI."""
 
-    Heat calls POST /v3/ec2tokens anonymously, which Keystone refuses since 2024.2 (identity:ec2tokens_validate). Since 2025.1
-    Heat takes credentials from [ec2authtoken].
-    """
-
-    import functools
-    from types import SimpleNamespace
-    from typing import Any
-
-    from heat.api.aws import ec2token
-    from heat.httpd.heat_api_cfn import init_application
-    from keystoneauth1 import loading, plugin, session
-    from oslo_config import cfg
+    from heat.api.cfn.wsgi import init_application
+    from heat_signals import enforce_signal_policy
 
     __all__ = ["init_application"]
 
+    enforce_signal_policy()
+  heat_signals.py: |
+    """Applies the policy resource:signal to Heat's CloudFormation API, which by itself accepts signals from any role."""
 
-    def service_user() -> plugin.BaseAuthPlugin:
-        return loading.load_auth_from_conf_options(cfg.CONF, "keystone_authtoken")
+    from collections.abc import Callable
+    from typing import Any
 
-
-    @functools.cache
-    def keystone() -> session.Session:
-        return session.Session(auth=service_user(), verify=cfg.CONF.keystone_authtoken.cafile or True)
-
-
-    def post(url: str, data: str, headers: dict[str, str], timeout: float = 60, **_tls: object) -> Any:
-        return keystone().post(url, data=data, headers=headers, timeout=timeout, raise_exc=False, log=False)
+    from heat.api.aws.exception import HeatAccessDeniedError
+    from heat.api.cfn.v1.signal import SignalController
+    from heat.common.exception import Forbidden
 
 
-    if hasattr(ec2token, "ks_noauth"):
-        # A build with the backport from 2025.1, which falls back to NoAuth while [ec2authtoken] has no credentials.
-        ec2token.ks_noauth = SimpleNamespace(NoAuth=service_user)
-    else:
-        ec2token.requests = SimpleNamespace(post=post)
+    def enforcing(handler: Callable) -> Callable:
+        def handle(self: SignalController, req: Any, **arguments: Any) -> Any:
+            context = req.context
+            # The engine finds only the stacks of the token's project.
+            target = {"project_id": context.project_id}
+            try:
+                context.policy.enforce(context, "signal", scope="resource", target=target, is_registered_policy=True)
+            except Forbidden:
+                raise HeatAccessDeniedError from None
+            return handler(self, req, **arguments)
+
+        return handle
+
+
+    def enforce_signal_policy() -> None:
+        SignalController.signal = enforcing(SignalController.signal)
+        SignalController.update_waitcondition = enforcing(SignalController.update_waitcondition)
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -1967,11 +2847,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1980,15 +2865,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -1997,23 +2897,220 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -2108,10 +3205,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-cfn-programs-83cb1c830735
+  name: heat-cfn-programs-579228b9c74c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-bb8d65c15ac2
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-d6787e9d53b4
 apiVersion: v1
 data:
   heat.conf: |
@@ -2142,6 +3239,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = heat
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -2155,7 +3254,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = heat
     user_domain_name = service
     project_name = service
@@ -2165,16 +3264,26 @@ data:
     interface = internal
     service_type = orchestration
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
+
+    [ec2authtoken]
+    auth_type = password
+    auth_url = https://keystone-api.openstack.svc:5000/v3
+    username = heat
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    cafile = /etc/internal-tls/ca.crt
 
     [trustee]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = heat
     user_domain_name = service
 
@@ -2183,12 +3292,15 @@ data:
 
     [clients]
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [clients_heat]
     endpoint_type = publicURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [clients_keystone]
-    auth_uri = http://keystone-api.openstack.svc:5000
+    auth_uri = https://keystone-api.openstack.svc:5000
+    ca_file = /etc/internal-tls/ca.crt
 
     [paste_deploy]
     api_paste_config = /var/lib/openstack/etc/heat/api-paste.ini
@@ -2201,7 +3313,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-conf-bb8d65c15ac2
+  name: heat-conf-d6787e9d53b4
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-encryption-programs-f1d052aadaeb
@@ -2528,6 +3640,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = heat
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -2541,7 +3655,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = heat
     user_domain_name = service
     project_name = service
@@ -2551,16 +3665,26 @@ data:
     interface = internal
     service_type = orchestration
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
+
+    [ec2authtoken]
+    auth_type = password
+    auth_url = https://keystone-api.openstack.svc:5000/v3
+    username = heat
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    cafile = /etc/internal-tls/ca.crt
 
     [trustee]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = heat
     user_domain_name = service
 
@@ -2569,12 +3693,15 @@ data:
 
     [clients]
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [clients_heat]
     endpoint_type = publicURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [clients_keystone]
-    auth_uri = http://keystone-api.openstack.svc:5000
+    auth_uri = https://keystone-api.openstack.svc:5000
+    ca_file = /etc/internal-tls/ca.crt
 
     [paste_deploy]
     api_paste_config = /var/lib/openstack/etc/heat/api-paste.ini
@@ -2589,7 +3716,7 @@ metadata:
   name: heat-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-policy-yaml-39d75b590d1b
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-policy-yaml-7f8da5524c4f
 apiVersion: v1
 data:
   policy.yaml: |
@@ -2606,6 +3733,8 @@ data:
     cloudformation:ValidateTemplate: role:reader
     cloudformation:EstimateTemplateCost: role:reader
     cloudformation:DescribeStackResource: role:reader or role:heat_stack_user
+    actions:check: role:member and project_id:%(project_id)s
+    resource:signal: (role:member or role:heat_stack_user) and project_id:%(project_id)s
 immutable: true
 kind: ConfigMap
 metadata:
@@ -2615,10 +3744,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-policy-yaml-39d75b590d1b
+  name: heat-policy-yaml-7f8da5524c4f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-register-programs-3be1942c8537
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-register-programs-57cf447fc236
 apiVersion: v1
 data:
   administrator.py: |
@@ -2916,8 +4045,8 @@ data:
           "name": "heat",
           "endpoints": {
             "public": "https://orchestration.cloud.example.org/v1/%(project_id)s",
-            "internal": "http://heat-api.openstack.svc:8004/v1/%(project_id)s",
-            "admin": "http://heat-api.openstack.svc:8004/v1/%(project_id)s"
+            "internal": "https://heat-api.openstack.svc:8004/v1/%(project_id)s",
+            "admin": "https://heat-api.openstack.svc:8004/v1/%(project_id)s"
           }
         },
         {
@@ -2925,8 +4054,8 @@ data:
           "name": "heat-cfn",
           "endpoints": {
             "public": "https://cloudformation.cloud.example.org/v1",
-            "internal": "http://heat-cfn.openstack.svc:8000/v1",
-            "admin": "http://heat-cfn.openstack.svc:8000/v1"
+            "internal": "https://heat-cfn.openstack.svc:8000/v1",
+            "admin": "https://heat-cfn.openstack.svc:8000/v1"
           }
         }
       ]
@@ -2940,7 +4069,136 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-register-programs-3be1942c8537
+  name: heat-register-programs-57cf447fc236
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-upgrade-check-programs-1647df25b1d1
+apiVersion: v1
+data:
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  upgrade_check.py: |
+    """Asks a new release whether the cloud is ready for it, before anything is migrated.
+
+    upgrade_check.py RELEASE IMAGE DEPLOYMENT COMMAND...      DEPLOYMENT: the service's API, which says what runs
+
+    OBSOLETE_CHECK may name a check whose failure is ignored.
+    """
+
+    import os
+    import re
+    import subprocess
+    import sys
+    import urllib.error
+
+    import kubernetes_api
+
+    # Exit statuses of oslo.upgradecheck. Above them, a check could not be made.
+    WARNING = 1
+    FAILURE = 2
+
+
+    def running_image(deployment: str) -> str | None:
+        path = f"/apis/apps/v1/namespaces/{kubernetes_api.read('namespace')}/deployments/{deployment}"
+        try:
+            return kubernetes_api.call(path)["spec"]["template"]["spec"]["containers"][0]["image"]
+        except urllib.error.HTTPError as error:
+            if error.code == 404:
+                return None
+            raise
+
+
+    def is_upgrade(running: str | None, release: str, image: str) -> bool:
+        """Checks must not stand in the way of an installation, a changed option or a rollback."""
+        if running is None or running == image:
+            return False
+        named = re.search(r":(20\d\d\.[12])(?!\d)", running)
+        return named is None or named[1] < release
+
+
+    def passes(command: tuple[str, ...]) -> bool:
+        result = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+        print(result.stdout, end="", flush=True)
+        failed = re.findall(r"Check: (.*?) *\|\n\| Result: Failure", result.stdout)
+        if result.returncode == FAILURE and failed == [os.environ.get("OBSOLETE_CHECK")]:
+            print(f"The check {failed[0]} is obsolete, and is ignored.")
+            return True
+        # A program that cannot start has that status as well.
+        return result.returncode == 0 or (result.returncode == WARNING and "Result: Warning" in result.stdout)
+
+
+    def main(release: str, image: str, deployment: str, *command: str) -> None:
+        if not is_upgrade(running_image(deployment), release, image):
+            print("This is not an upgrade: nothing to check.")
+        elif not passes(command):
+            sys.exit(f"The cloud is not ready for {release}, and nothing was migrated; fix: resolve the failed checks above")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-upgrade-check-programs-1647df25b1d1
   namespace: openstack
 ---
 # kubernetes:core/v1:Service heat-chart/Service/openstack/heat-api
@@ -3022,6 +4280,20 @@ metadata:
   name: heat-encryption
   namespace: openstack
 ---
+# kubernetes:core/v1:ServiceAccount heat-chart/ServiceAccount/openstack/heat-upgrade-check
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-upgrade-check
+  namespace: openstack
+---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy heat-chart/NetworkPolicy/openstack/heat
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -3070,6 +4342,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:
@@ -3322,6 +4608,33 @@ spec:
   policyTypes:
     - Egress
 ---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy heat-chart/NetworkPolicy/openstack/heat-upgrade-check-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-upgrade-check-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: upgrade-check
+      app.kubernetes.io/instance: heat
+      app.kubernetes.io/name: heat
+  policyTypes:
+    - Egress
+---
 # kubernetes:policy/v1:PodDisruptionBudget heat-chart/PodDisruptionBudget/openstack/heat-api
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -3398,7 +4711,7 @@ metadata:
   name: heat-jobs
   namespace: openstack
 spec:
-  minAvailable: 3
+  minAvailable: 4
   selector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -3407,6 +4720,7 @@ spec:
           - db-sync
           - encryption
           - register
+          - upgrade-check
     matchLabels:
       app.kubernetes.io/instance: heat
       app.kubernetes.io/name: heat
@@ -3434,6 +4748,28 @@ rules:
       - get
       - patch
 ---
+# kubernetes:rbac.authorization.k8s.io/v1:Role heat-chart/Role/openstack/heat-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-upgrade-check
+  namespace: openstack
+rules:
+  - apiGroups:
+      - apps
+    resourceNames:
+      - heat-api
+    resources:
+      - deployments
+    verbs:
+      - get
+---
 # kubernetes:rbac.authorization.k8s.io/v1:RoleBinding heat-chart/RoleBinding/openstack/heat-encryption
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -3453,6 +4789,27 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: heat-encryption
+    namespace: openstack
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding heat-chart/RoleBinding/openstack/heat-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: heat
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: heat
+    app.kubernetes.io/part-of: genestack
+  name: heat-upgrade-check
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: heat-upgrade-check
+subjects:
+  - kind: ServiceAccount
+    name: heat-upgrade-check
     namespace: openstack
 ---
 # kubernetes:core/v1:Secret database-heat-secret

@@ -33,8 +33,6 @@ spec:
         - command:
             - sh
             - /programs/ovn-addresses.sh
-            - /var/lib/openstack/bin/python
-            - /programs/metadata_agent.py
             - /var/lib/openstack/bin/neutron-ovn-metadata-agent
             - --config-file=/etc/neutron/neutron_ovn_metadata_agent.ini
           env:
@@ -53,7 +51,7 @@ spec:
                   name: neutron-metadata
             - name: OS_AGENT__ROOT_HELPER
               value: env
-          image: quay.io/airshipit/neutron:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/neutron:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -108,6 +106,12 @@ spec:
             - mountPath: /etc/neutron
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /run/netns
               mountPropagation: Bidirectional
               name: namespaces
@@ -147,7 +151,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-ovn-metadata-agent-ini-1eac7d869711
+                  name: neutron-ovn-metadata-agent-ini-0909bb88ad4d
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - hostPath:
             path: /run/netns
             type: DirectoryOrCreate
@@ -164,7 +176,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-metadata-agent-programs-1011b6c0bd27
+                  name: neutron-periodic-programs-a157ec1bdc2a
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -217,12 +229,28 @@ spec:
         - command:
             - sh
             - /programs/ovn-addresses.sh
-            - /var/lib/openstack/bin/python
-            - /programs/auth_middleware.py
-            - /programs/neutron_server.py
-            - /var/lib/openstack/bin/neutron-server
-            - --config-file=/etc/neutron/neutron.conf
-            - --config-file=/etc/neutron/ml2_conf.ini
+            - sh
+            - -c
+            - exec "$@" "--set=start-time=$(date +%s)"
+            - sh
+            - /var/lib/openstack/bin/uwsgi
+            - --http-socket=0.0.0.0:19696
+            - --wsgi-file=/programs/wsgi_loader.py
+            - --processes=2
+            - --threads=1
+            - --master
+            - --need-app
+            - --lazy-apps
+            - --enable-threads
+            - --thunder-lock
+            - --buffer-size=65535
+            - --chunked-input-limit=16777216
+            - "--add-header=Connection: close"
+            - --hook-master-start=unix_signal:15 gracefully_kill_them_all
+            - --worker-reload-mercy=50
+            - --harakiri=300
+            - --log-x-forwarded-for
+            - --set=application=neutron_api:from_factory
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -230,14 +258,14 @@ spec:
                   key: password
                   name: neutron-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4
+              value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: neutron-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/neutron
+              value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/neutron
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -258,13 +286,21 @@ spec:
                 secretKeyRef:
                   key: password
                   name: neutron-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
             - name: OS_OVN__OVN_NB_CONNECTION
               value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
             - name: OS_OVN__OVN_SB_CONNECTION
               value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
-            - name: OS_DEFAULT__BIND_PORT
-              value: "19696"
-          image: quay.io/airshipit/neutron:2024.1-ubuntu_jammy
+            - name: OS_NEUTRON_CONFIG_FILES
+              value: neutron.conf;ml2_conf.ini
+            - name: OS_DATABASE__SLAVE_CONNECTION
+              value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/neutron?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: OS_DATABASE__MYSQL_WSREP_SYNC_WAIT
+              value: "1"
+            - name: OS_DATABASE__SYNCHRONOUS_READER
+              value: "false"
+          image: quay.io/airshipit/neutron:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -276,18 +312,11 @@ spec:
                   - /programs/no-clients.sh
                   - "9696"
           livenessProbe:
-            exec:
-              command:
-                - /var/lib/openstack/bin/python
-                - -IS
-                - /programs/answers.py
-                - "19696"
-                - /healthcheck
-                - database-proxy.openstack.svc
-                - "3306"
             failureThreshold: 3
-            periodSeconds: 60
-            timeoutSeconds: 20
+            periodSeconds: 20
+            tcpSocket:
+              port: program
+            timeoutSeconds: 10
           name: api
           ports:
             - containerPort: 19696
@@ -325,6 +354,12 @@ spec:
             - mountPath: /etc/neutron
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /etc/ovn-tls
               name: ovn
               readOnly: true
@@ -334,17 +369,17 @@ spec:
             - mountPath: /var/lib/neutron
               name: state
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "9696"
             - name: PROGRAM_PORT
               value: "19696"
             - name: REQUESTS
-              value: "4"
+              value: "2"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -353,7 +388,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 9696; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 9696
@@ -363,7 +398,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -378,6 +413,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -425,13 +463,27 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: neutron-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: neutron-conf-6696bb5ad3b0
+                  name: neutron-conf-9e5930fe9e2d
               - configMap:
-                  name: neutron-ml2-conf-ini-dc1cf265c37e
+                  name: neutron-ml2-conf-ini-189f538402f2
+              - configMap:
+                  name: neutron-policy-yaml-cc74e3aa4ba8
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: ovn
           secret:
             defaultMode: 288
@@ -440,7 +492,471 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-api-programs-5934ac6300ee
+                  name: neutron-api-programs-d1437595b698
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:apps/v1:Deployment neutron-chart/Deployment/openstack/neutron-maintenance
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: maintenance
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
+  name: neutron-maintenance
+  namespace: openstack
+spec:
+  progressDeadlineSeconds: 900
+  replicas: 2
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: maintenance
+      app.kubernetes.io/instance: neutron
+      app.kubernetes.io/name: neutron
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-neutron-database: [unknown]
+        genestack.io/secret-neutron-keystone: [unknown]
+        genestack.io/secret-neutron-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: maintenance
+        app.kubernetes.io/instance: neutron
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: neutron
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - /programs/ovn-addresses.sh
+            - /var/lib/openstack/bin/neutron-ovn-maintenance-worker
+            - --config-file=/etc/neutron/neutron.conf
+            - --config-file=/etc/neutron/ml2_conf.ini
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/neutron
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_OVN__OVN_NB_CONNECTION
+              value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
+            - name: OS_OVN__OVN_SB_CONNECTION
+              value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
+          image: quay.io/airshipit/neutron:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - alive
+                - ovn-nb-0.openstack.svc
+                - "6641"
+            failureThreshold: 3
+            periodSeconds: 60
+            timeoutSeconds: 20
+          name: maintenance
+          readinessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - ovn-nb-0.openstack.svc
+                - "6641"
+            failureThreshold: 2
+            periodSeconds: 30
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - ovn-nb-0.openstack.svc
+                - "6641"
+            failureThreshold: 30
+            periodSeconds: 10
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/neutron
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /etc/ovn-tls
+              name: ovn
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/neutron
+              name: state
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: neutron
+      terminationGracePeriodSeconds: 60
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: maintenance
+              app.kubernetes.io/instance: neutron
+              app.kubernetes.io/name: neutron
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: maintenance
+              app.kubernetes.io/instance: neutron
+              app.kubernetes.io/name: neutron
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: neutron-conf-9e5930fe9e2d
+              - configMap:
+                  name: neutron-ml2-conf-ini-189f538402f2
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
+        - name: ovn
+          secret:
+            defaultMode: 288
+            secretName: ovn-tls
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: neutron-periodic-programs-a157ec1bdc2a
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:apps/v1:Deployment neutron-chart/Deployment/openstack/neutron-periodic
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: periodic
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+    genestack.io/stateful: "true"
+  name: neutron-periodic
+  namespace: openstack
+spec:
+  progressDeadlineSeconds: 900
+  replicas: 1
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: periodic
+      app.kubernetes.io/instance: neutron
+      app.kubernetes.io/name: neutron
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-neutron-database: [unknown]
+        genestack.io/secret-neutron-keystone: [unknown]
+        genestack.io/secret-neutron-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: periodic
+        app.kubernetes.io/instance: neutron
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: neutron
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - /programs/ovn-addresses.sh
+            - /var/lib/openstack/bin/neutron-periodic-workers
+            - --config-file=/etc/neutron/neutron.conf
+            - --config-file=/etc/neutron/ml2_conf.ini
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/neutron
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_OVN__OVN_NB_CONNECTION
+              value: ssl:ovn-nb-0.openstack.svc:6641,ssl:ovn-nb-1.openstack.svc:6641,ssl:ovn-nb-2.openstack.svc:6641
+            - name: OS_OVN__OVN_SB_CONNECTION
+              value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
+          image: quay.io/airshipit/neutron:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - alive
+                - database-proxy.openstack.svc
+                - "3306"
+            failureThreshold: 3
+            periodSeconds: 60
+            timeoutSeconds: 20
+          name: periodic
+          readinessProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - database-proxy.openstack.svc
+                - "3306"
+            failureThreshold: 2
+            periodSeconds: 30
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            exec:
+              command:
+                - /var/lib/openstack/bin/python
+                - -IS
+                - /programs/connected.py
+                - ready
+                - database-proxy.openstack.svc
+                - "3306"
+            failureThreshold: 30
+            periodSeconds: 10
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/neutron
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /etc/ovn-tls
+              name: ovn
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/neutron
+              name: state
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: neutron
+      terminationGracePeriodSeconds: 60
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: periodic
+              app.kubernetes.io/instance: neutron
+              app.kubernetes.io/name: neutron
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: periodic
+              app.kubernetes.io/instance: neutron
+              app.kubernetes.io/name: neutron
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: neutron-conf-9e5930fe9e2d
+              - configMap:
+                  name: neutron-ml2-conf-ini-189f538402f2
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
+        - name: ovn
+          secret:
+            defaultMode: 288
+            secretName: ovn-tls
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: neutron-periodic-programs-a157ec1bdc2a
         - emptyDir: {}
           name: state
 ---
@@ -541,14 +1057,14 @@ spec:
                       key: password
                       name: neutron-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4
+                  value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: neutron-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/neutron
+                  value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/neutron
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -575,7 +1091,9 @@ spec:
                   value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
                 - name: OS_OVN__NEUTRON_SYNC_MODE
                   value: repair
-              image: quay.io/airshipit/neutron:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/neutron:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: ovn-repair
               resources:
@@ -596,6 +1114,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/neutron
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /etc/ovn-tls
                   name: ovn
@@ -640,14 +1164,14 @@ spec:
                       key: password
                       name: neutron-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4
+                  value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: neutron-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/neutron
+                  value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/neutron
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -674,7 +1198,9 @@ spec:
                   value: ssl:ovn-sb-0.openstack.svc:6642,ssl:ovn-sb-1.openstack.svc:6642,ssl:ovn-sb-2.openstack.svc:6642
                 - name: OS_OVN__NEUTRON_SYNC_MODE
                   value: repair
-              image: quay.io/airshipit/neutron:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/neutron:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -695,6 +1221,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/neutron
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /etc/ovn-tls
                   name: ovn
@@ -730,9 +1262,17 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: neutron-conf-6696bb5ad3b0
+                      name: neutron-conf-9e5930fe9e2d
                   - configMap:
-                      name: neutron-ml2-conf-ini-dc1cf265c37e
+                      name: neutron-ml2-conf-ini-189f538402f2
+            - name: database-tls
+              secret:
+                defaultMode: 288
+                secretName: database-ca-bundle
+            - name: internal-tls
+              secret:
+                defaultMode: 288
+                secretName: internal-client
             - name: ovn
               secret:
                 defaultMode: 288
@@ -749,7 +1289,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-db-sync-e8454cf5b816
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-db-sync-8a4057217d34
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -761,7 +1301,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-db-sync-e8454cf5b816
+  name: neutron-db-sync-8a4057217d34
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -798,14 +1338,14 @@ spec:
                   key: password
                   name: neutron-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4
+              value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: neutron-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/neutron
+              value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/neutron
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -826,7 +1366,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: neutron-keystone
-          image: quay.io/airshipit/neutron:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/neutron:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -847,6 +1389,12 @@ spec:
               name: tmp
             - mountPath: /etc/neutron
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/neutron
               name: state
@@ -883,14 +1431,14 @@ spec:
                   key: password
                   name: neutron-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4
+              value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: neutron-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/neutron
+              value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/neutron
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -911,7 +1459,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: neutron-keystone
-          image: quay.io/airshipit/neutron:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/neutron:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -932,6 +1482,12 @@ spec:
               name: tmp
             - mountPath: /etc/neutron
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/neutron
               name: state
@@ -963,10 +1519,18 @@ spec:
             sources:
               - configMap:
                   name: neutron-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-11048c12f869
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-register-a3c2a107610e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -978,7 +1542,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-11048c12f869
+  name: neutron-register-a3c2a107610e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1007,7 +1571,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1018,7 +1582,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: neutron-keystone
-          image: quay.io/airshipit/neutron:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/neutron:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -1037,6 +1603,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1068,7 +1640,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1079,7 +1651,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: neutron-keystone
-          image: quay.io/airshipit/neutron:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/neutron:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1098,6 +1672,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1124,57 +1704,310 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: neutron-register-programs-634e6e88d6a6
+                  name: neutron-register-programs-328fb35d0329
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-5934ac6300ee
+# kubernetes:batch/v1:Job neutron-chart/Job/openstack/neutron-upgrade-check-4224cf13c0f4
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-upgrade-check-4224cf13c0f4
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-neutron-database: [unknown]
+        genestack.io/secret-neutron-keystone: [unknown]
+        genestack.io/secret-neutron-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: upgrade-check
+        app.kubernetes.io/instance: neutron
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: neutron
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/upgrade_check.py
+            - "2026.1"
+            - quay.io/airshipit/neutron:2026.1-ubuntu_noble
+            - neutron-api
+            - /var/lib/openstack/bin/neutron-status
+            - upgrade
+            - check
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/neutron
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/neutron:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: upgrade-check
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/neutron
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/neutron
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://neutron:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/neutron?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://neutron:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/neutron
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: neutron-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/neutron:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/neutron
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/neutron
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: neutron-upgrade-check
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: neutron-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: neutron-upgrade-check-programs-1647df25b1d1
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-d1437595b698
 apiVersion: v1
 data:
-  answers.py: |
-    """Tells whether a restart would help a program that serves: it gives no response, although the database is reachable.
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
 
-    While the database is away, its requests wait for it, and a restart would only lose them.
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
 
-    Usage: answers.py PORT PATH DATABASE_HOST DATABASE_PORT
-    """
+    import wrapt
 
-    import http.client
-    import socket
-    import sys
-
-
-    def answered(port: int, path: str) -> bool:
-        """Whether the program of this pod answers at all: with an error as well, for that is no reason for a restart."""
-        connection = http.client.HTTPConnection("127.0.0.1", port, timeout=10)
-        try:
-            connection.request("GET", path)
-            connection.getresponse()
-            return True
-        except (OSError, http.client.HTTPException):
-            return False
-        finally:
-            connection.close()
+    Function = Callable[..., Any]
 
 
-    def greets(host: str, port: int) -> bool:
-        """Whether a database is there. It speaks first; a proxy without one accepts the connection, and says nothing."""
-        try:
-            with socket.create_connection((host, port), timeout=5) as connection:
-                return connection.recv(1) != b""
-        except OSError:
-            return False
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
 
 
-    def main(port: str, path: str, database_host: str, database_port: str) -> None:
-        if not answered(int(port), path) and greets(database_host, int(database_port)):
-            sys.exit("no response, although the database is reachable")
-
-
-    if __name__ == "__main__":
-        main(*sys.argv[1:])
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -1186,6 +2019,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -1209,6 +2043,8 @@ data:
 
             add_audit_filter(module.AuthProtocol)
 
+
+    advisories.load()
 
     if __name__ == "__main__":
         del sys.argv[0]
@@ -1269,41 +2105,26 @@ data:
         finally:
             # Requests must drain even if the database is down.
             os.execvp(sys.argv[1], sys.argv[1:])
-  neutron_server.py: |
-    """Runs neutron-server (until 2024.2) so that it reads chunked request bodies, and with the workers of hash_ring.py.
+  neutron_api.py: |
+    """Neutron's API for uWSGI, with the workers of hash_ring.py."""
 
-    eventlet decodes such bodies but does not set `wsgi.input_terminated`, without which WebOb takes a body of unknown length as empty.
-
-    Usage: neutron_server.py NEUTRON-SERVER OPTION...
-    """
-
-    import runpy
-    import sys
+    import importlib
     from typing import Any
 
-    # isort: off
-    # First: it monkey-patches the standard library.
-    import neutron.cmd.eventlet  # noqa: F401
-    from eventlet.wsgi import HttpProtocol
     import hash_ring
-    # isort: on
-
-    get_environ = HttpProtocol.get_environ
 
 
-    def get_terminated_environ(self: HttpProtocol) -> dict[str, Any]:
-        environ = get_environ(self)
-        if environ["wsgi.input"].chunked_input:
-            environ["wsgi.input_terminated"] = True
-        return environ
-
-
-    HttpProtocol.get_environ = get_terminated_environ
-
-    if __name__ == "__main__":
+    def from_factory() -> Any:
+        """Until 2026.1."""
+        application = importlib.import_module("neutron.cmd.server").main_api_uwsgi()
         hash_ring.patch_workers()
-        del sys.argv[0]
-        runpy.run_path(sys.argv[0], run_name="__main__")
+        return application
+
+
+    def from_module() -> Any:
+        application = importlib.import_module("neutron.wsgi.api").application
+        hash_ring.patch_workers()
+        return application
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -1352,11 +2173,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1365,15 +2191,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -1382,23 +2223,305 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
+    """
+
+    import importlib
+    import os
+    import sys
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    # Not through PYTHONPATH, which a site's image or patch may set.
+    sys.path.insert(0, os.path.dirname(__file__))
+
+    import auth_middleware  # noqa: F401
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            is_streamed = "reads-chunks" in uwsgi.opt and environ.get("CONTENT_TYPE", "").startswith("application/octet-stream")
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked" and not is_streamed:
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1408,10 +2531,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-api-programs-5934ac6300ee
+  name: neutron-api-programs-d1437595b698
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-6696bb5ad3b0
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-9e5930fe9e2d
 apiVersion: v1
 data:
   neutron.conf: |
@@ -1423,8 +2546,6 @@ data:
     bind_port = 9696
     api_workers = 2
     api_paste_config = /var/lib/openstack/etc/neutron/api-paste.ini
-    wsgi_keep_alive = false
-    wsgi_default_pool_size = 2
     rpc_workers = 0
     rpc_state_report_workers = 0
     dhcp_agent_notification = false
@@ -1441,6 +2562,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = neutron
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -1454,7 +2577,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = neutron
     user_domain_name = service
     project_name = service
@@ -1464,32 +2587,35 @@ data:
     interface = internal
     service_type = network
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [nova]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = neutron
     user_domain_name = service
     project_name = service
     project_domain_name = service
     region_name = RegionOne
     endpoint_type = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [placement]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = neutron
     user_domain_name = service
     project_name = service
     project_domain_name = service
     region_name = RegionOne
     endpoint_type = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
@@ -1502,7 +2628,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-conf-6696bb5ad3b0
+  name: neutron-conf-9e5930fe9e2d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-job-config
@@ -1537,7 +2663,6 @@ data:
     mac_binding_age_threshold = 300
     enable_distributed_floating_ip = true
     dns_servers = 9.9.9.9,1.1.1.1
-    ovn_emit_need_to_frag = true
   neutron.conf: |
     [DEFAULT]
     use_stderr = true
@@ -1547,8 +2672,6 @@ data:
     bind_port = 9696
     api_workers = 2
     api_paste_config = /var/lib/openstack/etc/neutron/api-paste.ini
-    wsgi_keep_alive = false
-    wsgi_default_pool_size = 2
     rpc_workers = 0
     rpc_state_report_workers = 0
     dhcp_agent_notification = false
@@ -1565,6 +2688,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = neutron
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -1578,7 +2703,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = neutron
     user_domain_name = service
     project_name = service
@@ -1588,32 +2713,35 @@ data:
     interface = internal
     service_type = network
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [nova]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = neutron
     user_domain_name = service
     project_name = service
     project_domain_name = service
     region_name = RegionOne
     endpoint_type = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [placement]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = neutron
     user_domain_name = service
     project_name = service
     project_domain_name = service
     region_name = RegionOne
     endpoint_type = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
@@ -1622,6 +2750,8 @@ data:
     use_stderr = true
     nova_metadata_host = nova-metadata.openstack.svc
     nova_metadata_port = 8775
+    nova_metadata_protocol = https
+    auth_ca_cert = /etc/internal-tls/ca.crt
 
     [ovs]
     ovsdb_connection = unix:/run/openvswitch/db.sock
@@ -1639,157 +2769,7 @@ metadata:
   name: neutron-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-metadata-agent-programs-1011b6c0bd27
-apiVersion: v1
-data:
-  connected.py: |
-    """Tells whether the processes of this container are connected to a server, from what the kernel knows.
-
-    A process that takes its work from a queue has no port to ask. Nothing is asked of it, nor of the server, when all is well.
-
-    Usage: connected.py ready HOST PORT   succeeds while there is a connection to the port
-           connected.py alive HOST PORT   fails while there is none although the server answers: a restart would help then,
-                                          and not while the server is away
-    """
-
-    import os
-    import socket
-    import sys
-
-    ESTABLISHED = "01"
-
-
-    def sockets_to(port):
-        """Inodes of the established connections to a port of any address, in this network namespace."""
-        for table in ("/proc/net/tcp", "/proc/net/tcp6"):
-            try:
-                with open(table) as lines:
-                    next(lines)
-                    for line in lines:
-                        _, _, remote, state, *_, inode = line.split()[:10]
-                        if state == ESTABLISHED and int(remote.split(":")[1], 16) == port:
-                            yield inode
-            except FileNotFoundError:
-                # A kernel without IPv6.
-                continue
-
-
-    def own_sockets():
-        """Inodes of the sockets of this container's processes, where it shares the node's processes or not."""
-        mine = group_of("self")
-        for process in filter(str.isdigit, os.listdir("/proc")):
-            try:
-                if group_of(process) != mine:
-                    continue
-                for descriptor in os.listdir(f"/proc/{process}/fd"):
-                    target = os.readlink(f"/proc/{process}/fd/{descriptor}")
-                    if target.startswith("socket:["):
-                        yield target[len("socket:[") : -1]
-            except (FileNotFoundError, PermissionError, ProcessLookupError):
-                # It has ended meanwhile, or is another user's.
-                continue
-
-
-    def group_of(process):
-        with open(f"/proc/{process}/cgroup") as file:
-            return file.read()
-
-
-    def connected(port):
-        return not set(sockets_to(port)).isdisjoint(own_sockets())
-
-
-    def answers(host, port):
-        try:
-            socket.create_connection((host, port), timeout=5).close()
-            return True
-        except OSError:
-            return False
-
-
-    def main(question, host, port):
-        port = int(port)
-        if connected(port):
-            return
-        if question == "ready" or answers(host, port):
-            sys.exit(f"no connection to {host}:{port}")
-
-
-    if __name__ == "__main__":
-        main(*sys.argv[1:])
-  metadata_agent.py: |
-    """Runs the metadata agent (until 2025.1) with two threads in the HAProxy of each network, as later releases do.
-
-    HAProxy's default is a thread per CPU. With 64, a proxy takes five times the memory, and 40 networks exceed the pod's limit.
-
-    Usage: metadata_agent.py NEUTRON-OVN-METADATA-AGENT OPTION...
-    """
-
-    import runpy
-    import sys
-    from typing import Any
-
-    import wrapt
-
-
-    # Not before eventlet has patched the standard library.
-    @wrapt.when_imported("neutron.common.metadata")
-    def limit_threads(metadata: Any) -> None:
-        template = metadata.METADATA_HAPROXY_GLOBAL
-        metadata.METADATA_HAPROXY_GLOBAL = template.replace("\nglobal\n", "\nglobal\n    nbthread 2\n")
-
-
-    if __name__ == "__main__":
-        del sys.argv[0]
-        runpy.run_path(sys.argv[0], run_name="__main__")
-  ovn-addresses.sh: |
-    #!/bin/sh
-    # Runs a program that speaks to OVN's databases:
-    #
-    #   ovn-addresses.sh COMMAND...
-    #
-    # OVN's servers are named in variables, ssl:ovn-nb-0.openstack.svc:6641,... The libraries of Open vSwitch do not find
-    # such names: Python's not at all (ovs/socket_util.py), that of C not without Kubernetes' search domains. Each name is
-    # that of a Service of one server, whose address stays, so that it is enough to look it up once.
-    set -eu
-
-    # ssl:NAME:PORT,... -> ssl:ADDRESS:PORT,...
-    addresses() {
-      result=
-      for server in $(echo "$1" | tr , ' '); do
-        name=${server#*:}
-        name=${name%:*}
-        address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
-        if [ -z "$address" ]; then
-          echo "cannot resolve $name, a replica of an OVN database" >&2
-          return 1
-        fi
-        case $address in *:*) address="[$address]" ;; esac
-        result=$result,${server%%:*}:$address:${server##*:}
-      done
-      echo "${result#,}"
-    }
-
-    for variable in OVN_NB_DB OVN_SB_DB OS_OVN__OVN_NB_CONNECTION OS_OVN__OVN_SB_CONNECTION; do
-      eval "servers=\${$variable:-}"
-      [ -n "$servers" ] || continue
-      found=$(addresses "$servers")
-      export "$variable=$found"
-    done
-    exec "$@"
-immutable: true
-kind: ConfigMap
-metadata:
-  labels:
-    app.kubernetes.io/component: configuration
-    app.kubernetes.io/instance: neutron
-    app.kubernetes.io/managed-by: pulumi
-    app.kubernetes.io/name: neutron
-    app.kubernetes.io/part-of: genestack
-  name: neutron-metadata-agent-programs-1011b6c0bd27
-  namespace: openstack
----
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ml2-conf-ini-dc1cf265c37e
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ml2-conf-ini-189f538402f2
 apiVersion: v1
 data:
   ml2_conf.ini: |
@@ -1821,7 +2801,6 @@ data:
     mac_binding_age_threshold = 300
     enable_distributed_floating_ip = true
     dns_servers = 9.9.9.9,1.1.1.1
-    ovn_emit_need_to_frag = true
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1831,10 +2810,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-ml2-conf-ini-dc1cf265c37e
+  name: neutron-ml2-conf-ini-189f538402f2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-metadata-agent-ini-1eac7d869711
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-metadata-agent-ini-0909bb88ad4d
 apiVersion: v1
 data:
   neutron_ovn_metadata_agent.ini: |
@@ -1842,6 +2821,8 @@ data:
     use_stderr = true
     nova_metadata_host = nova-metadata.openstack.svc
     nova_metadata_port = 8775
+    nova_metadata_protocol = https
+    auth_ca_cert = /etc/internal-tls/ca.crt
 
     [ovs]
     ovsdb_connection = unix:/run/openvswitch/db.sock
@@ -1857,7 +2838,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-ovn-metadata-agent-ini-1eac7d869711
+  name: neutron-ovn-metadata-agent-ini-0909bb88ad4d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-682f709b17a0
@@ -2139,7 +3120,150 @@ metadata:
   name: neutron-ovn-repair-programs-682f709b17a0
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-634e6e88d6a6
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-periodic-programs-a157ec1bdc2a
+apiVersion: v1
+data:
+  connected.py: |
+    """Tells whether the processes of this container are connected to a server, from what the kernel knows.
+
+    A process that takes its work from a queue has no port to ask. Nothing is asked of it, nor of the server, when all is well.
+
+    Usage: connected.py ready HOST PORT   succeeds while there is a connection to the port
+           connected.py alive HOST PORT   fails while there is none although the server answers: a restart would help then,
+                                          and not while the server is away
+    """
+
+    import os
+    import socket
+    import sys
+
+    ESTABLISHED = "01"
+
+
+    def sockets_to(port):
+        """Inodes of the established connections to a port of any address, in this network namespace."""
+        for table in ("/proc/net/tcp", "/proc/net/tcp6"):
+            try:
+                with open(table) as lines:
+                    next(lines)
+                    for line in lines:
+                        _, _, remote, state, *_, inode = line.split()[:10]
+                        if state == ESTABLISHED and int(remote.split(":")[1], 16) == port:
+                            yield inode
+            except FileNotFoundError:
+                # A kernel without IPv6.
+                continue
+
+
+    def own_sockets():
+        """Inodes of the sockets of this container's processes, where it shares the node's processes or not."""
+        mine = group_of("self")
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            try:
+                if group_of(process) != mine:
+                    continue
+                for descriptor in os.listdir(f"/proc/{process}/fd"):
+                    target = os.readlink(f"/proc/{process}/fd/{descriptor}")
+                    if target.startswith("socket:["):
+                        yield target[len("socket:[") : -1]
+            except (FileNotFoundError, PermissionError, ProcessLookupError):
+                # It has ended meanwhile, or is another user's.
+                continue
+
+
+    def group_of(process):
+        with open(f"/proc/{process}/cgroup") as file:
+            return file.read()
+
+
+    def connected(port):
+        return not set(sockets_to(port)).isdisjoint(own_sockets())
+
+
+    def answers(host, port):
+        try:
+            socket.create_connection((host, port), timeout=5).close()
+            return True
+        except OSError:
+            return False
+
+
+    def main(question, host, port):
+        port = int(port)
+        if connected(port):
+            return
+        if question == "ready" or answers(host, port):
+            sys.exit(f"no connection to {host}:{port}")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+  ovn-addresses.sh: |
+    #!/bin/sh
+    # Runs a program that speaks to OVN's databases:
+    #
+    #   ovn-addresses.sh COMMAND...
+    #
+    # OVN's servers are named in variables, ssl:ovn-nb-0.openstack.svc:6641,... The libraries of Open vSwitch do not find
+    # such names: Python's not at all (ovs/socket_util.py), that of C not without Kubernetes' search domains. Each name is
+    # that of a Service of one server, whose address stays, so that it is enough to look it up once.
+    set -eu
+
+    # ssl:NAME:PORT,... -> ssl:ADDRESS:PORT,...
+    addresses() {
+      result=
+      for server in $(echo "$1" | tr , ' '); do
+        name=${server#*:}
+        name=${name%:*}
+        address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
+        if [ -z "$address" ]; then
+          echo "cannot resolve $name, a replica of an OVN database" >&2
+          return 1
+        fi
+        case $address in *:*) address="[$address]" ;; esac
+        result=$result,${server%%:*}:$address:${server##*:}
+      done
+      echo "${result#,}"
+    }
+
+    for variable in OVN_NB_DB OVN_SB_DB OS_OVN__OVN_NB_CONNECTION OS_OVN__OVN_SB_CONNECTION; do
+      eval "servers=\${$variable:-}"
+      [ -n "$servers" ] || continue
+      found=$(addresses "$servers")
+      export "$variable=$found"
+    done
+    exec "$@"
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-periodic-programs-a157ec1bdc2a
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-policy-yaml-cc74e3aa4ba8
+apiVersion: v1
+data:
+  policy.yaml: |
+    default: rule:context_is_admin or (role:member and rule:owner)
+    get_auto_allocated_topology: rule:admin_only or (role:member and project_id:%(project_id)s)
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-policy-yaml-cc74e3aa4ba8
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-328fb35d0329
 apiVersion: v1
 data:
   administrator.py: |
@@ -2425,8 +3549,8 @@ data:
           "name": "neutron",
           "endpoints": {
             "public": "https://network.cloud.example.org",
-            "internal": "http://neutron-api.openstack.svc:9696",
-            "admin": "http://neutron-api.openstack.svc:9696"
+            "internal": "https://neutron-api.openstack.svc:9696",
+            "admin": "https://neutron-api.openstack.svc:9696"
           }
         }
       ]
@@ -2440,7 +3564,136 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-register-programs-634e6e88d6a6
+  name: neutron-register-programs-328fb35d0329
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-upgrade-check-programs-1647df25b1d1
+apiVersion: v1
+data:
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  upgrade_check.py: |
+    """Asks a new release whether the cloud is ready for it, before anything is migrated.
+
+    upgrade_check.py RELEASE IMAGE DEPLOYMENT COMMAND...      DEPLOYMENT: the service's API, which says what runs
+
+    OBSOLETE_CHECK may name a check whose failure is ignored.
+    """
+
+    import os
+    import re
+    import subprocess
+    import sys
+    import urllib.error
+
+    import kubernetes_api
+
+    # Exit statuses of oslo.upgradecheck. Above them, a check could not be made.
+    WARNING = 1
+    FAILURE = 2
+
+
+    def running_image(deployment: str) -> str | None:
+        path = f"/apis/apps/v1/namespaces/{kubernetes_api.read('namespace')}/deployments/{deployment}"
+        try:
+            return kubernetes_api.call(path)["spec"]["template"]["spec"]["containers"][0]["image"]
+        except urllib.error.HTTPError as error:
+            if error.code == 404:
+                return None
+            raise
+
+
+    def is_upgrade(running: str | None, release: str, image: str) -> bool:
+        """Checks must not stand in the way of an installation, a changed option or a rollback."""
+        if running is None or running == image:
+            return False
+        named = re.search(r":(20\d\d\.[12])(?!\d)", running)
+        return named is None or named[1] < release
+
+
+    def passes(command: tuple[str, ...]) -> bool:
+        result = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+        print(result.stdout, end="", flush=True)
+        failed = re.findall(r"Check: (.*?) *\|\n\| Result: Failure", result.stdout)
+        if result.returncode == FAILURE and failed == [os.environ.get("OBSOLETE_CHECK")]:
+            print(f"The check {failed[0]} is obsolete, and is ignored.")
+            return True
+        # A program that cannot start has that status as well.
+        return result.returncode == 0 or (result.returncode == WARNING and "Result: Warning" in result.stdout)
+
+
+    def main(release: str, image: str, deployment: str, *command: str) -> None:
+        if not is_upgrade(running_image(deployment), release, image):
+            print("This is not an upgrade: nothing to check.")
+        elif not passes(command):
+            sys.exit(f"The cloud is not ready for {release}, and nothing was migrated; fix: resolve the failed checks above")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-upgrade-check-programs-1647df25b1d1
   namespace: openstack
 ---
 # kubernetes:core/v1:Service neutron-chart/Service/openstack/neutron-api
@@ -2482,6 +3735,20 @@ metadata:
   name: neutron
   namespace: openstack
 ---
+# kubernetes:core/v1:ServiceAccount neutron-chart/ServiceAccount/openstack/neutron-upgrade-check
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-upgrade-check
+  namespace: openstack
+---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy neutron-chart/NetworkPolicy/openstack/neutron
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -2508,6 +3775,13 @@ spec:
             matchLabels:
               kubernetes.io/metadata.name: openstack
     - ports:
+        - port: 3307
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
         - port: 5672
           protocol: TCP
       to:
@@ -2523,6 +3797,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:
@@ -2632,6 +3920,33 @@ spec:
   policyTypes:
     - Ingress
 ---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy neutron-chart/NetworkPolicy/openstack/neutron-upgrade-check-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-upgrade-check-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: upgrade-check
+      app.kubernetes.io/instance: neutron
+      app.kubernetes.io/name: neutron
+  policyTypes:
+    - Egress
+---
 # kubernetes:policy/v1:PodDisruptionBudget neutron-chart/PodDisruptionBudget/openstack/neutron-api
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -2666,7 +3981,7 @@ metadata:
   name: neutron-jobs
   namespace: openstack
 spec:
-  minAvailable: 2
+  minAvailable: 3
   selector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -2674,9 +3989,95 @@ spec:
         values:
           - db-sync
           - register
+          - upgrade-check
     matchLabels:
       app.kubernetes.io/instance: neutron
       app.kubernetes.io/name: neutron
+---
+# kubernetes:policy/v1:PodDisruptionBudget neutron-chart/PodDisruptionBudget/openstack/neutron-maintenance
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: maintenance
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-maintenance
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: maintenance
+      app.kubernetes.io/instance: neutron
+      app.kubernetes.io/name: neutron
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:policy/v1:PodDisruptionBudget neutron-chart/PodDisruptionBudget/openstack/neutron-periodic
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: periodic
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-periodic
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: periodic
+      app.kubernetes.io/instance: neutron
+      app.kubernetes.io/name: neutron
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:rbac.authorization.k8s.io/v1:Role neutron-chart/Role/openstack/neutron-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-upgrade-check
+  namespace: openstack
+rules:
+  - apiGroups:
+      - apps
+    resourceNames:
+      - neutron-api
+    resources:
+      - deployments
+    verbs:
+      - get
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding neutron-chart/RoleBinding/openstack/neutron-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-upgrade-check
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: neutron-upgrade-check
+subjects:
+  - kind: ServiceAccount
+    name: neutron-upgrade-check
+    namespace: openstack
 ---
 # kubernetes:core/v1:Secret database-neutron-secret
 apiVersion: v1

@@ -46,7 +46,7 @@ spec:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -98,9 +98,7 @@ spec:
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
             - name: CLUSTER_DOMAIN
               value: cluster.local
-            - name: OS_CACHE__MEMCACHE_SERVERS
-              value: cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -110,7 +108,7 @@ spec:
                 - /programs/connected.py
                 - alive
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 3
             periodSeconds: 60
             timeoutSeconds: 20
@@ -123,7 +121,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 2
             periodSeconds: 30
             timeoutSeconds: 10
@@ -144,7 +142,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 30
             periodSeconds: 10
             timeoutSeconds: 5
@@ -158,6 +156,9 @@ spec:
             - mountPath: /etc/nova
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /etc/qemu/firmware
@@ -165,6 +166,9 @@ spec:
               readOnly: true
             - mountPath: /helpers
               name: helpers
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/libvirt
               mountPropagation: Bidirectional
@@ -197,7 +201,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: files
           resources:
@@ -241,7 +245,7 @@ spec:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -293,9 +297,7 @@ spec:
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
             - name: CLUSTER_DOMAIN
               value: cluster.local
-            - name: OS_CACHE__MEMCACHE_SERVERS
-              value: cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: libvirt
           resources:
@@ -317,6 +319,9 @@ spec:
             - mountPath: /etc/nova
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /etc/qemu/firmware
@@ -324,6 +329,9 @@ spec:
               readOnly: true
             - mountPath: /helpers
               name: helpers
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/libvirt
               mountPropagation: Bidirectional
@@ -357,7 +365,7 @@ spec:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -409,9 +417,7 @@ spec:
               value: /helpers:/var/lib/openstack/bin:/usr/sbin:/usr/bin:/sbin:/bin
             - name: CLUSTER_DOMAIN
               value: cluster.local
-            - name: OS_CACHE__MEMCACHE_SERVERS
-              value: cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: node-identity
           resources:
@@ -433,6 +439,9 @@ spec:
             - mountPath: /etc/nova
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /etc/qemu/firmware
@@ -440,6 +449,9 @@ spec:
               readOnly: true
             - mountPath: /helpers
               name: helpers
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/libvirt
               mountPropagation: Bidirectional
@@ -488,9 +500,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-e92c04587a48
+                  name: nova-conf-0a91d1ba7502
               - configMap:
                   name: nova-compute-conf-58303d00dbb3
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
         - hostPath:
             path: /dev
             type: DirectoryOrCreate
@@ -515,6 +531,10 @@ spec:
                   name: nova-ssh-95ca6867b82d
               - configMap:
                   name: nova-scp-a14437cee013
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - hostPath:
             path: /var/lib/libvirt
             type: DirectoryOrCreate
@@ -539,7 +559,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-8e516edbac28
+                  name: nova-compute-programs-7c8950ecabf4
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -612,7 +632,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-          image: docker.io/openstackhelm/libvirt:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/libvirt:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -658,10 +678,16 @@ spec:
             - mountPath: /node-certificates
               name: certificates
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
               name: groups
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /var/lib/libvirt
               mountPropagation: Bidirectional
               name: libvirt
@@ -709,7 +735,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-          image: docker.io/openstackhelm/libvirt:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/libvirt:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: check
           resources:
@@ -728,10 +754,16 @@ spec:
             - mountPath: /node-certificates
               name: certificates
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
               name: groups
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /var/lib/libvirt
               mountPropagation: Bidirectional
               name: libvirt
@@ -774,7 +806,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-          image: docker.io/openstackhelm/libvirt:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/libvirt:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: copy-state
           resources:
@@ -793,10 +825,16 @@ spec:
             - mountPath: /node-certificates
               name: certificates
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
             - mountPath: /dev
               name: devices
             - mountPath: /sys/fs/cgroup
               name: groups
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /var/lib/libvirt
               mountPropagation: Bidirectional
               name: libvirt
@@ -850,6 +888,10 @@ spec:
           secret:
             defaultMode: 288
             secretName: nova-node-certificates
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
         - hostPath:
             path: /dev
             type: DirectoryOrCreate
@@ -858,6 +900,10 @@ spec:
             path: /sys/fs/cgroup
             type: DirectoryOrCreate
           name: groups
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - hostPath:
             path: /var/lib/libvirt
             type: DirectoryOrCreate
@@ -975,7 +1021,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
-            - --set=application=nova.api.openstack.compute.wsgi:init_application
+            - --set=application=nova_api:application=
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -983,16 +1029,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1028,13 +1074,21 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
             - name: OS_DEFAULT__HOST
               value: nova-api
             - name: OS_NOVA_CONFIG_FILES
               value: /var/lib/openstack/etc/nova/api-paste.ini;/etc/nova/nova.conf;/etc/nova/nova-api.conf
             - name: OS_OSLO_MESSAGING_RABBIT__HEARTBEAT_IN_PTHREAD
               value: "true"
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: OS_API_DATABASE__SLAVE_CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: OS_API_DATABASE__MYSQL_WSREP_SYNC_WAIT
+              value: "1"
+            - name: OS_API_DATABASE__SYNCHRONOUS_READER
+              value: "false"
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -1086,16 +1140,20 @@ spec:
             - mountPath: /etc/nova
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
             - mountPath: /var/lib/nova
               name: state
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "8774"
@@ -1103,6 +1161,8 @@ spec:
               value: "18774"
             - name: REQUESTS
               value: "2"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -1111,7 +1171,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 8774; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 8774
@@ -1121,7 +1181,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -1136,6 +1196,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -1183,18 +1246,32 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: nova-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: nova-conf-e92c04587a48
+                  name: nova-conf-0a91d1ba7502
               - configMap:
                   name: nova-api-conf-ce5838ed5f2c
+              - configMap:
+                  name: nova-policy-yaml-a649f1fc721c
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-0ad1174fd44d
+                  name: nova-api-programs-fb0bb6f3e54c
         - emptyDir: {}
           name: state
 ---
@@ -1257,7 +1334,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
-            - --set=application=nova.api.metadata.wsgi:init_application
+            - --set=application=nova.wsgi.metadata:application=
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -1265,16 +1342,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1321,7 +1398,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: neutron-metadata
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -1373,16 +1450,20 @@ spec:
             - mountPath: /etc/nova
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
             - mountPath: /var/lib/nova
               name: state
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "8775"
@@ -1390,6 +1471,8 @@ spec:
               value: "18775"
             - name: REQUESTS
               value: "2"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -1398,7 +1481,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 8775; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 8775
@@ -1408,7 +1491,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -1423,6 +1506,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -1470,18 +1556,30 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: nova-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: nova-conf-e92c04587a48
+                  name: nova-conf-0a91d1ba7502
               - configMap:
                   name: nova-api-conf-ce5838ed5f2c
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-0ad1174fd44d
+                  name: nova-metadata-programs-52d12b73f9f6
         - emptyDir: {}
           name: state
 ---
@@ -1526,6 +1624,7 @@ spec:
       containers:
         - command:
             - /var/lib/openstack/bin/nova-novncproxy
+            - --vnc-novncproxy_port=16080
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -1533,14 +1632,14 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_VNC__AUTH_SCHEMES
               value: vencrypt,none
             - name: OS_VNC__VENCRYPT_CLIENT_KEY
@@ -1553,27 +1652,30 @@ spec:
               value: "false"
             - name: OS_DEFAULT__DEFAULT_LOG_LEVELS
               value: nova.console.websocketproxy=WARN,amqp=WARN,sqlalchemy=WARN,stevedore=WARN
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
-              sleep:
-                seconds: 5
+              exec:
+                command:
+                  - sh
+                  - /programs/no-clients.sh
+                  - "6080"
           livenessProbe:
             failureThreshold: 3
             periodSeconds: 20
             tcpSocket:
-              port: api
+              port: program
             timeoutSeconds: 10
           name: novncproxy
           ports:
-            - containerPort: 6080
-              name: api
+            - containerPort: 16080
+              name: program
           readinessProbe:
             failureThreshold: 3
             httpGet:
               path: /vnc_lite.html
-              port: api
+              port: program
             periodSeconds: 10
             timeoutSeconds: 10
           resources:
@@ -1592,7 +1694,7 @@ spec:
             failureThreshold: 300
             httpGet:
               path: /vnc_lite.html
-              port: api
+              port: program
             periodSeconds: 2
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
@@ -1602,10 +1704,68 @@ spec:
             - mountPath: /etc/nova
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
             - mountPath: /var/lib/nova
               name: state
             - mountPath: /console-certificates
               name: vencrypt
+              readOnly: true
+        - command:
+            - sh
+            - /programs/proxy.sh
+          env:
+            - name: PORT
+              value: "6080"
+            - name: PROGRAM_PORT
+              value: "16080"
+            - name: REQUESTS
+              value: "500"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
+          image: docker.io/library/haproxy:3.0.11
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - -c
+                  - sh /programs/no-clients.sh 6080; kill -USR1 1; while kill -0 1; do sleep 1; done
+          name: proxy
+          ports:
+            - containerPort: 6080
+              name: api
+          readinessProbe:
+            tcpSocket:
+              port: api
+          resources:
+            limits:
+              memory: 256Mi
+            requests:
+              cpu: 5m
+              memory: 16Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -1653,11 +1813,28 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: nova-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: nova-conf-e92c04587a48
+                  name: nova-conf-0a91d1ba7502
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: nova-novncproxy-programs-25e0f0bbb1d5
         - emptyDir: {}
           name: state
         - name: vencrypt
@@ -1671,6 +1848,167 @@ spec:
               - key: vnc-ca.crt
                 path: vnc-ca.crt
             secretName: nova-node-certificates
+---
+# kubernetes:apps/v1:Deployment nova-chart/Deployment/openstack/nova-scale-down-guard
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-scale-down-guard
+  namespace: openstack
+spec:
+  progressDeadlineSeconds: 900
+  replicas: 1
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: scale-down-guard
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: scale-down-guard
+        app.kubernetes.io/instance: nova
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: nova
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/scale_down_guard.py
+            - cluster-autoscaler.kubernetes.io/scale-down-disabled
+            - openstack-compute-node=enabled
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - sh
+                - -c
+                - test -n "$(find /tmp/tried -mmin -5)"
+            failureThreshold: 3
+            periodSeconds: 60
+            timeoutSeconds: 20
+          name: scale-down-guard
+          readinessProbe:
+            exec:
+              command:
+                - sh
+                - -c
+                - test -n "$(find /tmp/annotated -mmin -2)"
+            failureThreshold: 2
+            periodSeconds: 30
+            timeoutSeconds: 10
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          startupProbe:
+            exec:
+              command:
+                - sh
+                - -c
+                - test -n "$(find /tmp/annotated -mmin -2)"
+            failureThreshold: 30
+            periodSeconds: 10
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: nova-scale-down-guard
+      terminationGracePeriodSeconds: 60
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: scale-down-guard
+              app.kubernetes.io/instance: nova
+              app.kubernetes.io/name: nova
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: scale-down-guard
+              app.kubernetes.io/instance: nova
+              app.kubernetes.io/name: nova
+          matchLabelKeys:
+            - pod-template-hash
+          maxSkew: 1
+          nodeTaintsPolicy: Honor
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: nova-scale-down-guard-programs-9c2fe43d3a1a
+        - emptyDir: {}
+          name: state
 ---
 # kubernetes:apps/v1:StatefulSet nova-chart/StatefulSet/openstack/nova-conductor
 apiVersion: apps/v1
@@ -1719,16 +2057,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1777,10 +2115,12 @@ spec:
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
             - name: OS_DATABASE__SLAVE_CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__MYSQL_WSREP_SYNC_WAIT
               value: "1"
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: OS_DATABASE__SYNCHRONOUS_READER
+              value: "true"
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -1790,7 +2130,7 @@ spec:
                 - /programs/connected.py
                 - alive
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 3
             periodSeconds: 60
             timeoutSeconds: 20
@@ -1803,7 +2143,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 2
             periodSeconds: 30
             timeoutSeconds: 10
@@ -1827,7 +2167,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 30
             periodSeconds: 10
             timeoutSeconds: 5
@@ -1837,6 +2177,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -1876,16 +2222,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1934,10 +2280,12 @@ spec:
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
             - name: OS_DATABASE__SLAVE_CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__MYSQL_WSREP_SYNC_WAIT
               value: "1"
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: OS_DATABASE__SYNCHRONOUS_READER
+              value: "true"
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: placement
           resources:
@@ -1958,6 +2306,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -2000,7 +2354,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-e92c04587a48
+                  name: nova-conf-0a91d1ba7502
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -2062,16 +2424,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -2119,7 +2481,7 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -2129,7 +2491,7 @@ spec:
                 - /programs/connected.py
                 - alive
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 3
             periodSeconds: 60
             timeoutSeconds: 20
@@ -2142,7 +2504,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 2
             periodSeconds: 30
             timeoutSeconds: 10
@@ -2166,7 +2528,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 30
             periodSeconds: 10
             timeoutSeconds: 5
@@ -2176,6 +2538,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -2215,16 +2583,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -2272,7 +2640,7 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: placement
           resources:
@@ -2293,6 +2661,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -2335,9 +2709,17 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-e92c04587a48
+                  name: nova-conf-0a91d1ba7502
               - configMap:
                   name: nova-scheduler-conf-84fc0f6a9913
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -2521,16 +2903,16 @@ spec:
                       key: password
                       name: nova-database
                 - name: OS_API_DATABASE__CONNECTION
-                  value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+                  value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+                  value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: nova-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+                  value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -2566,7 +2948,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: nova-keystone
-              image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/nova:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: archive
               resources:
@@ -2587,6 +2971,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/nova
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /var/lib/nova
                   name: state
@@ -2623,16 +3013,16 @@ spec:
                       key: password
                       name: nova-database
                 - name: OS_API_DATABASE__CONNECTION
-                  value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+                  value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+                  value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: nova-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+                  value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -2668,7 +3058,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: nova-keystone
-              image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/nova:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -2689,6 +3081,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/nova
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /var/lib/nova
                   name: state
@@ -2718,7 +3116,15 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-e92c04587a48
+                      name: nova-conf-0a91d1ba7502
+            - name: database-tls
+              secret:
+                defaultMode: 288
+                secretName: database-ca-bundle
+            - name: internal-tls
+              secret:
+                defaultMode: 288
+                secretName: internal-client
             - emptyDir: {}
               name: state
   schedule: 17 3 * * *
@@ -2778,7 +3184,7 @@ spec:
                       key: password
                       name: nova-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+                  value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -2814,7 +3220,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: nova-keystone
-              image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/nova:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: service-clean
               resources:
@@ -2835,6 +3243,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/nova
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /programs
                   name: programs
@@ -2875,7 +3289,7 @@ spec:
                       key: password
                       name: nova-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+                  value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -2911,7 +3325,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: nova-keystone
-              image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/nova:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -2932,6 +3348,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/nova
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /programs
                   name: programs
@@ -2964,7 +3386,15 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-e92c04587a48
+                      name: nova-conf-0a91d1ba7502
+            - name: database-tls
+              secret:
+                defaultMode: 288
+                secretName: database-ca-bundle
+            - name: internal-tls
+              secret:
+                defaultMode: 288
+                secretName: internal-client
             - name: programs
               projected:
                 sources:
@@ -2977,7 +3407,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-609d93293c1c
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-api-db-sync-e2f073ee85c5
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -2989,7 +3419,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-db-sync-609d93293c1c
+  name: nova-api-db-sync-e2f073ee85c5
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3025,16 +3455,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -3070,7 +3500,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: api-db-sync
           resources:
@@ -3091,6 +3523,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/nova
               name: state
@@ -3127,16 +3565,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -3172,7 +3610,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -3193,6 +3633,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/nova
               name: state
@@ -3224,10 +3670,18 @@ spec:
             sources:
               - configMap:
                   name: nova-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-ebf770e7e76f
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-cells-660279b29bfd
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3239,7 +3693,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-cells-ebf770e7e76f
+  name: nova-cells-660279b29bfd
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3275,16 +3729,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -3320,7 +3774,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: cells
           resources:
@@ -3341,6 +3797,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -3380,16 +3842,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -3425,7 +3887,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -3446,6 +3910,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -3480,6 +3950,14 @@ spec:
             sources:
               - configMap:
                   name: nova-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -3488,7 +3966,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-da8238c19165
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-db-sync-5676d4e56c0e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3500,7 +3978,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-db-sync-da8238c19165
+  name: nova-db-sync-5676d4e56c0e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3536,16 +4014,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -3581,7 +4059,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -3602,6 +4082,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/nova
               name: state
@@ -3638,16 +4124,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -3683,7 +4169,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -3704,6 +4192,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/nova
               name: state
@@ -3735,10 +4229,18 @@ spec:
             sources:
               - configMap:
                   name: nova-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-08c74be63436
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-discover-hosts-a95b8af1b110
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -3750,7 +4252,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-discover-hosts-08c74be63436
+  name: nova-discover-hosts-a95b8af1b110
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -3788,16 +4290,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -3833,7 +4335,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: discover-hosts
           resources:
@@ -3854,6 +4358,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/nova
               name: state
@@ -3890,16 +4400,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -3935,7 +4445,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -3956,6 +4468,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/nova
               name: state
@@ -3987,10 +4505,18 @@ spec:
             sources:
               - configMap:
                   name: nova-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-5b0e63a5a635
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-flavors-9c034c950993
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4002,7 +4528,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-flavors-5b0e63a5a635
+  name: nova-flavors-9c034c950993
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4043,14 +4569,14 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -4086,7 +4612,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: flavors
           resources:
@@ -4107,6 +4635,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -4148,14 +4682,14 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -4191,7 +4725,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -4212,6 +4748,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -4246,6 +4788,14 @@ spec:
             sources:
               - configMap:
                   name: nova-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -4254,7 +4804,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-node-certificates-c2dbfa92a6b9
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-node-certificates-ce74c9513d98
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4266,7 +4816,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-node-certificates-c2dbfa92a6b9
+  name: nova-node-certificates-ce74c9513d98
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4297,7 +4847,9 @@ spec:
           env:
             - name: CLUSTER_DOMAIN
               value: cluster.local
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: node-certificates
           resources:
@@ -4318,6 +4870,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -4353,6 +4911,14 @@ spec:
             sources:
               - configMap:
                   name: nova-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -4361,7 +4927,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-c9ccf0e01cd1
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-online-migrations-5f507c4e2407
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4373,7 +4939,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-online-migrations-c9ccf0e01cd1
+  name: nova-online-migrations-5f507c4e2407
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4409,16 +4975,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -4454,7 +5020,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: online-migrations
           resources:
@@ -4475,6 +5043,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/nova
               name: state
@@ -4511,16 +5085,16 @@ spec:
                   key: password
                   name: nova-database
             - name: OS_API_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: nova-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/nova
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -4556,7 +5130,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -4577,6 +5153,12 @@ spec:
               name: tmp
             - mountPath: /etc/nova
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/nova
               name: state
@@ -4608,10 +5190,18 @@ spec:
             sources:
               - configMap:
                   name: nova-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-de5215e8732d
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-register-88dbc8122bf2
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -4623,7 +5213,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-de5215e8732d
+  name: nova-register-88dbc8122bf2
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -4652,7 +5242,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -4663,7 +5253,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -4682,6 +5274,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -4713,7 +5311,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -4724,7 +5322,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: nova-keystone
-          image: quay.io/airshipit/nova:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -4743,6 +5343,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -4769,11 +5375,309 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: nova-register-programs-7767e2b28f61
+                  name: nova-register-programs-1df3849c8667
+---
+# kubernetes:batch/v1:Job nova-chart/Job/openstack/nova-upgrade-check-775e9f7ccc8e
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-upgrade-check-775e9f7ccc8e
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-nova-database: [unknown]
+        genestack.io/secret-nova-keystone: [unknown]
+        genestack.io/secret-nova-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: upgrade-check
+        app.kubernetes.io/instance: nova
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: nova
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/upgrade_check.py
+            - "2026.1"
+            - quay.io/airshipit/nova:2026.1-ubuntu_noble
+            - nova-api
+            - /var/lib/openstack/bin/nova-status
+            - upgrade
+            - check
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: upgrade-check
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-database
+            - name: OS_API_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova_api?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://nova:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/nova
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_PLACEMENT__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_NEUTRON__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_CINDER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: nova-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/nova:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/nova
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/nova
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: nova-upgrade-check
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: nova-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: nova-upgrade-check-programs-1647df25b1d1
+        - emptyDir: {}
+          name: state
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-conf-ce5838ed5f2c
 apiVersion: v1
@@ -4793,9 +5697,40 @@ metadata:
   name: nova-api-conf-ce5838ed5f2c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-0ad1174fd44d
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-fb0bb6f3e54c
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -4807,6 +5742,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -4831,6 +5767,8 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
@@ -4843,15 +5781,95 @@ data:
     # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
     established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
     while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  nova_api.py: |
+    """Nova's API for uWSGI, which reads each cell's database from the read replicas.
+
+    Nova gives every cell the same [database] slave_connection, so it would read cell1's rows as those of cell0. That option therefore
+    stays unset, and each cell gets the reader options of [api_database] with its own database name.
+    """
+
+    import importlib
+    from typing import Any
+    from urllib.parse import urlsplit
+
+    # First, because it monkey-patches the standard library.
+    application = importlib.import_module("nova.wsgi.osapi_compute").application
+
+    from nova import context
+    from nova.db.main import api
+
+    upstream_options = api._get_db_conf
+
+
+    def cell_options(group: Any, connection: str | None = None) -> dict[str, Any]:
+        options = upstream_options(group, connection)
+        shared = api.CONF.api_database
+        cell = urlsplit(options["connection"])
+        # A cell that an operator has added may be on another server.
+        if not shared.slave_connection or cell.netloc != urlsplit(shared.connection).netloc:
+            return options
+        return options | {
+            "slave_connection": cell._replace(netloc=urlsplit(shared.slave_connection).netloc).geturl(),
+            "synchronous_reader": shared.synchronous_reader,
+            "mysql_wsrep_sync_wait": shared.mysql_wsrep_sync_wait | (group.mysql_wsrep_sync_wait or 0),
+        }
+
+
+    api._get_db_conf = cell_options
+    # The application has connected to the cells while it started.
+    context.CELL_CACHE.clear()
+  ossa_2026_055.py: |
+    """Forgets how to reach the volumes that a rebuild has disconnected, before the reimaging of the boot volume can fail.
+
+    After a failure, a hard reboot would use their old device paths, which may by then belong to another project's volumes:
+    https://security.openstack.org/ossa/OSSA-2026-055.html
+    """
+
+    from typing import Any
+
+    from advisories import Function, around
+
+
+    def forget_connection(mapping: Any) -> None:
+        mapping.connection_info = None
+        mapping.save()
+
+
+    @around("nova.compute.manager", "ComputeManager._rebuild_volume_backed_instance")
+    def forget_data_volumes(reimage: Function, context: Any, instance: Any, mappings: Any, *arguments: Any) -> None:
+        """Nova has detached the data volumes by now."""
+        for mapping in mappings:
+            if mapping.is_volume and not mapping.is_root:
+                forget_connection(mapping)
+        reimage(context, instance, mappings, *arguments)
+
+
+    @around("nova.compute.manager", "ComputeManager._detach_root_volume")
+    def forget_boot_volume(detach: Function, context: Any, instance: Any, mapping: Any) -> None:
+        if mapping.connection_info:
+            detach(context, instance, mapping)
+            forget_connection(mapping)
+
+
+    @around("nova.virt.block_device", "DriverVolumeBlockDevice.driver_detach")
+    def skip_forgotten(detach: Function, *arguments: Any, **options: Any) -> None:
+        """Lets the user repeat a failed rebuild, which detaches the data volumes again."""
+        if detach.__self__["connection_info"]:
+            detach(*arguments, **options)
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -4860,15 +5878,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -4877,23 +5910,220 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -4988,7 +6218,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-0ad1174fd44d
+  name: nova-api-programs-fb0bb6f3e54c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a
@@ -5088,9 +6318,40 @@ metadata:
   name: nova-compute-conf-58303d00dbb3
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-8e516edbac28
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-7c8950ecabf4
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   connected.py: |
     """Tells whether the processes of this container are connected to a server, from what the kernel knows.
 
@@ -5227,6 +6488,7 @@ data:
     # First, because it applies eventlet's patches.
     import nova.cmd.compute
     import nova.virt.driver
+    from advisories import load as load_advisory_wrappers
     from moved_lock import has_moved
 
     load_driver = nova.virt.driver.load_compute_driver
@@ -5249,8 +6511,47 @@ data:
 
     if __name__ == "__main__":
         nova.virt.driver.load_compute_driver = load_guarded_driver
+        load_advisory_wrappers()
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
+  ossa_2026_055.py: |
+    """Forgets how to reach the volumes that a rebuild has disconnected, before the reimaging of the boot volume can fail.
+
+    After a failure, a hard reboot would use their old device paths, which may by then belong to another project's volumes:
+    https://security.openstack.org/ossa/OSSA-2026-055.html
+    """
+
+    from typing import Any
+
+    from advisories import Function, around
+
+
+    def forget_connection(mapping: Any) -> None:
+        mapping.connection_info = None
+        mapping.save()
+
+
+    @around("nova.compute.manager", "ComputeManager._rebuild_volume_backed_instance")
+    def forget_data_volumes(reimage: Function, context: Any, instance: Any, mappings: Any, *arguments: Any) -> None:
+        """Nova has detached the data volumes by now."""
+        for mapping in mappings:
+            if mapping.is_volume and not mapping.is_root:
+                forget_connection(mapping)
+        reimage(context, instance, mappings, *arguments)
+
+
+    @around("nova.compute.manager", "ComputeManager._detach_root_volume")
+    def forget_boot_volume(detach: Function, context: Any, instance: Any, mapping: Any) -> None:
+        if mapping.connection_info:
+            detach(context, instance, mapping)
+            forget_connection(mapping)
+
+
+    @around("nova.virt.block_device", "DriverVolumeBlockDevice.driver_detach")
+    def skip_forgotten(detach: Function, *arguments: Any, **options: Any) -> None:
+        """Lets the user repeat a failed rebuild, which detaches the data volumes again."""
+        if detach.__self__["connection_info"]:
+            detach(*arguments, **options)
   server_files.py: |
     """Moves the files of servers between nodes, for nova-compute, which does it with ssh and scp.
 
@@ -5426,16 +6727,17 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-8e516edbac28
+  name: nova-compute-programs-7c8950ecabf4
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-e92c04587a48
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-0a91d1ba7502
 apiVersion: v1
 data:
   nova.conf: |
     [DEFAULT]
     use_stderr = true
     compute_driver = libvirt.LibvirtDriver
+    default_ephemeral_format = ext4
     state_path = /var/lib/nova
 
     [api_database]
@@ -5455,6 +6757,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = nova
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -5469,12 +6773,12 @@ data:
     [cache]
     enabled = true
     backend = oslo_cache.memcache_pool
-    memcache_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_dead_retry = 30
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = nova
     user_domain_name = service
     project_name = service
@@ -5484,35 +6788,38 @@ data:
     interface = internal
     service_type = compute
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [service_user]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = nova
     user_domain_name = service
     project_name = service
     project_domain_name = service
     send_service_user_token = true
+    cafile = /etc/internal-tls/ca.crt
 
     [placement]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = nova
     user_domain_name = service
     project_name = service
     project_domain_name = service
     region_name = RegionOne
     valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [neutron]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = nova
     user_domain_name = service
     project_name = service
@@ -5520,24 +6827,27 @@ data:
     region_name = RegionOne
     valid_interfaces = internal
     service_metadata_proxy = true
+    cafile = /etc/internal-tls/ca.crt
 
     [cinder]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = nova
     user_domain_name = service
     project_name = service
     project_domain_name = service
     catalog_info = volumev3::internalURL
     os_region_name = RegionOne
+    cafile = /etc/internal-tls/ca.crt
 
     [barbican_service_user]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = nova
     user_domain_name = service
     project_name = service
     project_domain_name = service
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
@@ -5558,10 +6868,12 @@ data:
     [glance]
     region_name = RegionOne
     valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [keystone]
     region_name = RegionOne
     valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [key_manager]
     backend = barbican
@@ -5569,8 +6881,10 @@ data:
     [barbican]
     barbican_endpoint_type = internal
     barbican_region_name = RegionOne
-    auth_endpoint = http://keystone-api.openstack.svc:5000/v3
+    auth_endpoint = https://keystone-api.openstack.svc:5000/v3
     send_service_user_token = true
+    cafile = /etc/internal-tls/ca.crt
+    verify_ssl_path = /etc/internal-tls/ca.crt
 immutable: true
 kind: ConfigMap
 metadata:
@@ -5580,7 +6894,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-conf-e92c04587a48
+  name: nova-conf-0a91d1ba7502
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-connected-py-3b29902a4fbc
@@ -5839,6 +7153,7 @@ data:
     [DEFAULT]
     use_stderr = true
     compute_driver = libvirt.LibvirtDriver
+    default_ephemeral_format = ext4
     state_path = /var/lib/nova
 
     [api_database]
@@ -5858,6 +7173,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = nova
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -5872,12 +7189,12 @@ data:
     [cache]
     enabled = true
     backend = oslo_cache.memcache_pool
-    memcache_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcache_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_dead_retry = 30
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = nova
     user_domain_name = service
     project_name = service
@@ -5887,35 +7204,38 @@ data:
     interface = internal
     service_type = compute
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [service_user]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = nova
     user_domain_name = service
     project_name = service
     project_domain_name = service
     send_service_user_token = true
+    cafile = /etc/internal-tls/ca.crt
 
     [placement]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = nova
     user_domain_name = service
     project_name = service
     project_domain_name = service
     region_name = RegionOne
     valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [neutron]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = nova
     user_domain_name = service
     project_name = service
@@ -5923,24 +7243,27 @@ data:
     region_name = RegionOne
     valid_interfaces = internal
     service_metadata_proxy = true
+    cafile = /etc/internal-tls/ca.crt
 
     [cinder]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = nova
     user_domain_name = service
     project_name = service
     project_domain_name = service
     catalog_info = volumev3::internalURL
     os_region_name = RegionOne
+    cafile = /etc/internal-tls/ca.crt
 
     [barbican_service_user]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = nova
     user_domain_name = service
     project_name = service
     project_domain_name = service
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
@@ -5961,10 +7284,12 @@ data:
     [glance]
     region_name = RegionOne
     valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [keystone]
     region_name = RegionOne
     valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [key_manager]
     backend = barbican
@@ -5972,8 +7297,10 @@ data:
     [barbican]
     barbican_endpoint_type = internal
     barbican_region_name = RegionOne
-    auth_endpoint = http://keystone-api.openstack.svc:5000/v3
+    auth_endpoint = https://keystone-api.openstack.svc:5000/v3
     send_service_user_token = true
+    cafile = /etc/internal-tls/ca.crt
+    verify_ssl_path = /etc/internal-tls/ca.crt
 kind: ConfigMap
 metadata:
   labels:
@@ -6224,6 +7551,493 @@ metadata:
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
   name: nova-libvirt-programs-24d5f3f4ee78
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-metadata-programs-52d12b73f9f6
+apiVersion: v1
+data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
+  auth_middleware.py: |
+    """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
+
+    Usage: auth_middleware.py SCRIPT OPTION...    runs an API that has its own HTTP server
+    """
+
+    import os
+    import runpy
+    import sys
+    from typing import Any
+
+    import advisories
+    import wrapt
+
+
+    def retry_login(middleware: Any) -> None:
+        """Upstream retries token validations, but not its own login, whose timeout then fails the client's request."""
+        create_session = middleware._create_session
+
+        def with_retries(self: Any, **options: Any) -> Any:
+            options.setdefault("connect_retries", self._conf.get("http_request_max_retries"))
+            return create_session(self, **options)
+
+        middleware._create_session = with_retries
+
+
+    # Not now: eventlet must patch the standard library first.
+    @wrapt.when_imported("keystonemiddleware.auth_token")
+    def patch(module: Any) -> None:
+        retry_login(module.AuthProtocol)
+        if "AUDITED_SERVICE" in os.environ:
+            from audit_filter import add_audit_filter
+
+            add_audit_filter(module.AuthProtocol)
+
+
+    advisories.load()
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
+  no-clients.sh: |
+    #!/bin/sh
+    # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
+    set -eu
+    sleep 5
+    # Local port in hexadecimal, and 01 for a connection that is established:
+    # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
+    established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
+    while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  ossa_2026_055.py: |
+    """Forgets how to reach the volumes that a rebuild has disconnected, before the reimaging of the boot volume can fail.
+
+    After a failure, a hard reboot would use their old device paths, which may by then belong to another project's volumes:
+    https://security.openstack.org/ossa/OSSA-2026-055.html
+    """
+
+    from typing import Any
+
+    from advisories import Function, around
+
+
+    def forget_connection(mapping: Any) -> None:
+        mapping.connection_info = None
+        mapping.save()
+
+
+    @around("nova.compute.manager", "ComputeManager._rebuild_volume_backed_instance")
+    def forget_data_volumes(reimage: Function, context: Any, instance: Any, mappings: Any, *arguments: Any) -> None:
+        """Nova has detached the data volumes by now."""
+        for mapping in mappings:
+            if mapping.is_volume and not mapping.is_root:
+                forget_connection(mapping)
+        reimage(context, instance, mappings, *arguments)
+
+
+    @around("nova.compute.manager", "ComputeManager._detach_root_volume")
+    def forget_boot_volume(detach: Function, context: Any, instance: Any, mapping: Any) -> None:
+        if mapping.connection_info:
+            detach(context, instance, mapping)
+            forget_connection(mapping)
+
+
+    @around("nova.virt.block_device", "DriverVolumeBlockDevice.driver_detach")
+    def skip_forgotten(detach: Function, *arguments: Any, **options: Any) -> None:
+        """Lets the user repeat a failed rebuild, which detaches the data volumes again."""
+        if detach.__self__["connection_info"]:
+            detach(*arguments, **options)
+  proxy.cfg: |
+    # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
+    # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+
+    global
+      nbthread 1
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
+      log stdout format raw daemon notice
+      # Room for a token and many roles in the headers, as uwsgi has.
+      tune.bufsize 66560
+      # The key of tls.crt is in tls.key.
+      ssl-load-extra-del-ext
+      # Uploads that have begun are finished.
+      hard-stop-after 1h
+
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
+    defaults
+      mode http
+      log global
+      # A pod that ends would close connections just as clients send the next request on them.
+      option httpclose
+      option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
+      # A request whose client has given up leaves the queue.
+      option abortonclose
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
+      timeout connect 5s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 240s
+      http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
+      # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
+      timeout client 1h
+      timeout server 1h
+
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
+    listen api
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
+      # The program writes links as its clients come: to it, all come without TLS.
+      http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
+      .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
+      server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
+  wsgi_loader.py: |
+    """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
+
+    uWSGI passes an empty body for `Transfer-Encoding: chunked`. Decoding the stream is not enough: many APIs, such as Nova's,
+    Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the body is read to its end first.
+
+    Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
+           APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
+    """
+
+    import importlib
+    import os
+    import sys
+    import tempfile
+    from collections.abc import Callable, Iterable, Iterator
+    from typing import IO, Any
+
+    import uwsgi
+
+    # Not through PYTHONPATH, which a site's image or patch may set.
+    sys.path.insert(0, os.path.dirname(__file__))
+
+    import auth_middleware  # noqa: F401
+
+    Environ = dict[str, Any]
+    Application = Callable[[Environ, Callable[..., Any]], Iterable[bytes]]
+
+    # Bytes. A larger body is spooled to /tmp.
+    IN_MEMORY = 1 << 20
+    # Bytes. The body is stored before the API authenticates the client, who must not be able to fill the node's disk.
+    MAX_BODY = 1 << 30
+
+
+    def load(name: str) -> Application:
+        if name.startswith("config:"):
+            from paste.deploy import loadapp
+
+            return loadapp(name)
+        module, attribute = name.removesuffix("=").split(":")
+        found = getattr(importlib.import_module(module), attribute)
+        return found if name.endswith("=") else found()
+
+
+    def receive(body: IO[bytes]) -> str | None:
+        """Writes the request body to `body`. Returns the HTTP status of a failure."""
+        while body.tell() <= MAX_BODY:
+            try:
+                chunk = uwsgi.chunked_read()
+            except OSError:
+                return "400 Bad Request"
+            if not chunk:
+                return None
+            body.write(chunk)
+        return "413 Content Too Large"
+
+
+    def serve_chunked(api: Application, environ: Environ, start_response: Callable[..., Any]) -> Iterator[bytes]:
+        with tempfile.SpooledTemporaryFile(IN_MEMORY) as body:
+            if failure := receive(body):
+                start_response(failure, [("Content-Type", "text/plain")])
+                yield b"The chunked request body is incomplete or too large.\n"
+                return
+            del environ["HTTP_TRANSFER_ENCODING"]
+            environ.update({"CONTENT_LENGTH": str(body.tell()), "wsgi.input": body})
+            body.seek(0)
+            response = api(environ, start_response)
+            try:
+                yield from response
+            finally:
+                if hasattr(response, "close"):
+                    response.close()
+
+
+    def with_content_length(api: Application) -> Application:
+        def serve(environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+            is_streamed = "reads-chunks" in uwsgi.opt and environ.get("CONTENT_TYPE", "").startswith("application/octet-stream")
+            if environ.get("HTTP_TRANSFER_ENCODING", "").lower() == "chunked" and not is_streamed:
+                return serve_chunked(api, environ, start_response)
+            return api(environ, start_response)
+
+        return serve
+
+
+    application = with_content_length(load(uwsgi.opt["application"].decode()))
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-metadata-programs-52d12b73f9f6
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2
@@ -6497,7 +8311,317 @@ metadata:
   name: nova-node-certificates-programs-fd84c98f4acf
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-7767e2b28f61
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-novncproxy-programs-25e0f0bbb1d5
+apiVersion: v1
+data:
+  no-clients.sh: |
+    #!/bin/sh
+    # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
+    set -eu
+    sleep 5
+    # Local port in hexadecimal, and 01 for a connection that is established:
+    # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
+    established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
+    while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  proxy.cfg: |
+    # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
+    # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+
+    global
+      nbthread 1
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
+      log stdout format raw daemon notice
+      # Room for a token and many roles in the headers, as uwsgi has.
+      tune.bufsize 66560
+      # The key of tls.crt is in tls.key.
+      ssl-load-extra-del-ext
+      # Uploads that have begun are finished.
+      hard-stop-after 1h
+
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
+    defaults
+      mode http
+      log global
+      # A pod that ends would close connections just as clients send the next request on them.
+      option httpclose
+      option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
+      # A request whose client has given up leaves the queue.
+      option abortonclose
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
+      timeout connect 5s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 240s
+      http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
+      # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
+      timeout client 1h
+      timeout server 1h
+
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
+    listen api
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
+      # The program writes links as its clients come: to it, all come without TLS.
+      http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
+      .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
+      server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-novncproxy-programs-25e0f0bbb1d5
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-policy-yaml-a649f1fc721c
+apiVersion: v1
+data:
+  policy.yaml: |
+    os_compute_api:os-keypairs:create: rule:context_is_admin or (role:member and user_id:%(user_id)s)
+    os_compute_api:os-keypairs:delete: rule:context_is_admin or (role:member and user_id:%(user_id)s)
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-policy-yaml-a649f1fc721c
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-register-programs-1df3849c8667
 apiVersion: v1
 data:
   administrator.py: |
@@ -6783,8 +8907,8 @@ data:
           "name": "nova",
           "endpoints": {
             "public": "https://compute.cloud.example.org/v2.1",
-            "internal": "http://nova-api.openstack.svc:8774/v2.1",
-            "admin": "http://nova-api.openstack.svc:8774/v2.1"
+            "internal": "https://nova-api.openstack.svc:8774/v2.1",
+            "admin": "https://nova-api.openstack.svc:8774/v2.1"
           }
         }
       ]
@@ -6798,7 +8922,123 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-register-programs-7767e2b28f61
+  name: nova-register-programs-1df3849c8667
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scale-down-guard-programs-9c2fe43d3a1a
+apiVersion: v1
+data:
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  scale_down_guard.py: |
+    """Annotates compute nodes so that the cluster autoscaler keeps them.
+
+    The autoscaler ignores the pods of DaemonSets, so it takes a compute node for empty and deletes it with its instances' disks. This
+    script never removes the annotation, because instances outlive a node's labels. `genestack node remove` does.
+
+    Usage: scale_down_guard.py ANNOTATION LABEL_SELECTOR
+    """
+
+    import pathlib
+    import signal
+    import sys
+    import time
+    import urllib.parse
+
+    import kubernetes_api
+
+    # Seconds. By default, the autoscaler deletes a node that has been unneeded for 10 minutes.
+    INTERVAL = 20
+
+
+    def annotate(annotation: str, selector: str) -> None:
+        # Version 0 lets the API server answer from its cache.
+        query = urllib.parse.urlencode({"labelSelector": selector, "resourceVersion": 0})
+        for node in kubernetes_api.call(f"/api/v1/nodes?{query}")["items"]:
+            name = node["metadata"]["name"]
+            if annotation not in node["metadata"].get("annotations", {}):
+                kubernetes_api.call(f"/api/v1/nodes/{name}", {"metadata": {"annotations": {annotation: "true"}}})
+                print(f"{name} is protected from the cluster autoscaler", flush=True)
+
+
+    def main(annotation: str, selector: str) -> None:
+        # The first process of a container ignores signals that it has no handler for.
+        signal.signal(signal.SIGTERM, lambda *_: sys.exit())
+        while True:
+            pathlib.Path("/tmp/tried").touch()
+            try:
+                annotate(annotation, selector)
+                pathlib.Path("/tmp/annotated").touch()
+            except OSError as error:
+                print(f"retrying in {INTERVAL} s: {error}", flush=True)
+            time.sleep(INTERVAL)
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-scale-down-guard-programs-9c2fe43d3a1a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scheduler-conf-84fc0f6a9913
@@ -7153,6 +9393,135 @@ metadata:
   name: nova-sudo-4a378baf139c
   namespace: openstack
 ---
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-upgrade-check-programs-1647df25b1d1
+apiVersion: v1
+data:
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  upgrade_check.py: |
+    """Asks a new release whether the cloud is ready for it, before anything is migrated.
+
+    upgrade_check.py RELEASE IMAGE DEPLOYMENT COMMAND...      DEPLOYMENT: the service's API, which says what runs
+
+    OBSOLETE_CHECK may name a check whose failure is ignored.
+    """
+
+    import os
+    import re
+    import subprocess
+    import sys
+    import urllib.error
+
+    import kubernetes_api
+
+    # Exit statuses of oslo.upgradecheck. Above them, a check could not be made.
+    WARNING = 1
+    FAILURE = 2
+
+
+    def running_image(deployment: str) -> str | None:
+        path = f"/apis/apps/v1/namespaces/{kubernetes_api.read('namespace')}/deployments/{deployment}"
+        try:
+            return kubernetes_api.call(path)["spec"]["template"]["spec"]["containers"][0]["image"]
+        except urllib.error.HTTPError as error:
+            if error.code == 404:
+                return None
+            raise
+
+
+    def is_upgrade(running: str | None, release: str, image: str) -> bool:
+        """Checks must not stand in the way of an installation, a changed option or a rollback."""
+        if running is None or running == image:
+            return False
+        named = re.search(r":(20\d\d\.[12])(?!\d)", running)
+        return named is None or named[1] < release
+
+
+    def passes(command: tuple[str, ...]) -> bool:
+        result = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+        print(result.stdout, end="", flush=True)
+        failed = re.findall(r"Check: (.*?) *\|\n\| Result: Failure", result.stdout)
+        if result.returncode == FAILURE and failed == [os.environ.get("OBSOLETE_CHECK")]:
+            print(f"The check {failed[0]} is obsolete, and is ignored.")
+            return True
+        # A program that cannot start has that status as well.
+        return result.returncode == 0 or (result.returncode == WARNING and "Result: Warning" in result.stdout)
+
+
+    def main(release: str, image: str, deployment: str, *command: str) -> None:
+        if not is_upgrade(running_image(deployment), release, image):
+            print("This is not an upgrade: nothing to check.")
+        elif not passes(command):
+            sys.exit(f"The cloud is not ready for {release}, and nothing was migrated; fix: resolve the failed checks above")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-upgrade-check-programs-1647df25b1d1
+  namespace: openstack
+---
 # kubernetes:core/v1:Service nova-chart/Service/openstack/nova-api
 apiVersion: v1
 kind: Service
@@ -7258,6 +9627,34 @@ metadata:
   name: nova-node-certificates
   namespace: openstack
 ---
+# kubernetes:core/v1:ServiceAccount nova-chart/ServiceAccount/openstack/nova-scale-down-guard
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-scale-down-guard
+  namespace: openstack
+---
+# kubernetes:core/v1:ServiceAccount nova-chart/ServiceAccount/openstack/nova-upgrade-check
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-upgrade-check
+  namespace: openstack
+---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -7306,6 +9703,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:
@@ -7436,6 +9847,7 @@ spec:
                   - conductor
                   - scheduler
                   - compute
+                  - upgrade-check
                   - api-db-sync
                   - cells
                   - db-sync
@@ -7530,6 +9942,60 @@ spec:
   policyTypes:
     - Ingress
 ---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-scale-down-guard-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-scale-down-guard-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: scale-down-guard
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  policyTypes:
+    - Egress
+---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy nova-chart/NetworkPolicy/openstack/nova-upgrade-check-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-upgrade-check-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: upgrade-check
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  policyTypes:
+    - Egress
+---
 # kubernetes:policy/v1:PodDisruptionBudget nova-chart/PodDisruptionBudget/openstack/nova-api
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -7585,7 +10051,7 @@ metadata:
   name: nova-jobs
   namespace: openstack
 spec:
-  minAvailable: 8
+  minAvailable: 9
   selector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -7599,6 +10065,7 @@ spec:
           - node-certificates
           - online-migrations
           - register
+          - upgrade-check
     matchLabels:
       app.kubernetes.io/instance: nova
       app.kubernetes.io/name: nova
@@ -7645,6 +10112,27 @@ spec:
       app.kubernetes.io/name: nova
   unhealthyPodEvictionPolicy: AlwaysAllow
 ---
+# kubernetes:policy/v1:PodDisruptionBudget nova-chart/PodDisruptionBudget/openstack/nova-scale-down-guard
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-scale-down-guard
+  namespace: openstack
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: scale-down-guard
+      app.kubernetes.io/instance: nova
+      app.kubernetes.io/name: nova
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
 # kubernetes:policy/v1:PodDisruptionBudget nova-chart/PodDisruptionBudget/openstack/nova-scheduler
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -7665,6 +10153,46 @@ spec:
       app.kubernetes.io/instance: nova
       app.kubernetes.io/name: nova
   unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:rbac.authorization.k8s.io/v1:ClusterRole nova-chart/ClusterRole/openstack-nova-scale-down-guard
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: openstack-nova-scale-down-guard
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - nodes
+    verbs:
+      - list
+      - patch
+---
+# kubernetes:rbac.authorization.k8s.io/v1:ClusterRoleBinding nova-chart/ClusterRoleBinding/openstack-nova-scale-down-guard
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: openstack-nova-scale-down-guard
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: openstack-nova-scale-down-guard
+subjects:
+  - kind: ServiceAccount
+    name: nova-scale-down-guard
+    namespace: openstack
 ---
 # kubernetes:rbac.authorization.k8s.io/v1:Role nova-chart/Role/openstack/nova-node-certificates
 apiVersion: rbac.authorization.k8s.io/v1
@@ -7689,6 +10217,28 @@ rules:
       - get
       - patch
 ---
+# kubernetes:rbac.authorization.k8s.io/v1:Role nova-chart/Role/openstack/nova-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-upgrade-check
+  namespace: openstack
+rules:
+  - apiGroups:
+      - apps
+    resourceNames:
+      - nova-api
+    resources:
+      - deployments
+    verbs:
+      - get
+---
 # kubernetes:rbac.authorization.k8s.io/v1:RoleBinding nova-chart/RoleBinding/openstack/nova-node-certificates
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -7708,6 +10258,27 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: nova-node-certificates
+    namespace: openstack
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding nova-chart/RoleBinding/openstack/nova-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: nova-upgrade-check
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: nova-upgrade-check
+subjects:
+  - kind: ServiceAccount
+    name: nova-upgrade-check
     namespace: openstack
 ---
 # kubernetes:core/v1:Secret database-nova-secret
@@ -8033,6 +10604,68 @@ minUpper: 1
 numeric: true
 special: false
 upper: true
+---
+# kubernetes:admissionregistration.k8s.io/v1:ValidatingAdmissionPolicy nova-validatingadmissionpolicy
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: openstack-nova-scale-down-guard
+  namespace: default
+spec:
+  matchConditions:
+    - expression: request.userInfo.username == "system:serviceaccount:openstack:nova-scale-down-guard"
+      name: scale-down-guard
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - ""
+        apiVersions:
+          - v1
+        operations:
+          - UPDATE
+        resources:
+          - nodes
+  validations:
+    - expression: object.?spec == oldObject.?spec
+      message: this account may only add the annotation cluster-autoscaler.kubernetes.io/scale-down-disabled
+    - expression: object.metadata.?labels == oldObject.metadata.?labels
+      message: this account may only add the annotation cluster-autoscaler.kubernetes.io/scale-down-disabled
+    - expression: object.metadata.?finalizers == oldObject.metadata.?finalizers
+      message: this account may only add the annotation cluster-autoscaler.kubernetes.io/scale-down-disabled
+    - expression: object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
+      message: this account may only add the annotation cluster-autoscaler.kubernetes.io/scale-down-disabled
+    - expression: variables.before.all(key, key in variables.after && variables.after[key] == variables.before[key])
+      message: this account may only add the annotation cluster-autoscaler.kubernetes.io/scale-down-disabled
+    - expression: variables.after.all(key, key in variables.before || key == "cluster-autoscaler.kubernetes.io/scale-down-disabled")
+      message: this account may only add the annotation cluster-autoscaler.kubernetes.io/scale-down-disabled
+  variables:
+    - expression: oldObject.metadata.?annotations.orValue({})
+      name: before
+    - expression: object.metadata.?annotations.orValue({})
+      name: after
+---
+# kubernetes:admissionregistration.k8s.io/v1:ValidatingAdmissionPolicyBinding nova-validatingadmissionpolicybinding
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: scale-down-guard
+    app.kubernetes.io/instance: nova
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: nova
+    app.kubernetes.io/part-of: genestack
+  name: openstack-nova-scale-down-guard
+  namespace: default
+spec:
+  policyName: openstack-nova-scale-down-guard
+  validationActions:
+    - Deny
 ---
 # kubernetes:core/v1:Secret nova-keystone-secret
 apiVersion: v1

@@ -1065,7 +1065,7 @@ spec:
           requests:
             storage: 10Gi
 ---
-# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-identity-81a4ee7cdb9c
+# kubernetes:batch/v1:Job ovn-chart/Job/openstack/ovn-identity-1ed1773adb26
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1077,7 +1077,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-identity-81a4ee7cdb9c
+  name: ovn-identity-1ed1773adb26
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1105,7 +1105,7 @@ spec:
             - ovn-tls
             - identity.pem
             - "{identity}"
-          image: quay.io/airshipit/neutron:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/neutron:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: identity
           resources:

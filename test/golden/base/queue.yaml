@@ -155,3 +155,5 @@ spec:
   service:
     type: ClusterIP
   terminationGracePeriodSeconds: 3600
+  tls:
+    secretName: queue-tls

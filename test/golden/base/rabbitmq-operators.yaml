@@ -120,8 +120,8 @@ spec:
                   fieldPath: metadata.namespace
             - name: ENABLE_WEBHOOKS
               value: "false"
-            - name: CONNECT_USING_PLAIN_HTTP
-              value: "true"
+            - name: SSL_CERT_DIR
+              value: /etc/ssl/certs:/etc/trust
             - name: OPERATOR_SCOPE_NAMESPACE
               value: openstack
           image: ghcr.io/rabbitmq/messaging-topology-operator:1.20.1
@@ -159,6 +159,10 @@ spec:
               path: /healthz
               port: health
             periodSeconds: 2
+          volumeMounts:
+            - mountPath: /etc/trust
+              name: trust
+              readOnly: true
       enableServiceLinks: false
       priorityClassName: openstack-infrastructure
       securityContext:
@@ -189,6 +193,13 @@ spec:
           nodeTaintsPolicy: Honor
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: DoNotSchedule
+      volumes:
+        - name: trust
+          secret:
+            items:
+              - key: ca.crt
+                path: ca.crt
+            secretName: internal-client
 ---
 # kubernetes:apps/v1:Deployment rabbitmq-operators-chart/Deployment/operators/rabbitmq-cluster-operator
 apiVersion: apps/v1

@@ -56,7 +56,7 @@ spec:
                   key: password
                   name: skyline-database
             - name: OS_DEFAULT__DATABASE_URL
-              value: mysql://skyline:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/skyline?charset=utf8mb4
+              value: mysql://skyline:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/skyline?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DEFAULT__SECRET_KEY
               valueFrom:
                 secretKeyRef:
@@ -69,7 +69,7 @@ spec:
                   name: skyline-keystone
             - name: DATABASE_CONNECTIONS
               value: "2"
-          image: ghcr.io/rackerlabs/genestack-images/skyline:2024.2-latest
+          image: ghcr.io/rackerlabs/genestack-images/skyline:2025.1-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -123,16 +123,20 @@ spec:
             - mountPath: /etc/skyline
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
             - mountPath: /var/lib/skyline
               name: state
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "9998"
@@ -140,6 +144,8 @@ spec:
               value: "19998"
             - name: REQUESTS
               value: "4"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -148,7 +154,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 9998; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 9998
@@ -158,7 +164,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -173,6 +179,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       initContainers:
@@ -207,7 +216,7 @@ spec:
                   key: password
                   name: skyline-database
             - name: OS_DEFAULT__DATABASE_URL
-              value: mysql://skyline:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/skyline?charset=utf8mb4
+              value: mysql://skyline:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/skyline?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DEFAULT__SECRET_KEY
               valueFrom:
                 secretKeyRef:
@@ -220,7 +229,7 @@ spec:
                   name: skyline-keystone
             - name: DATABASE_CONNECTIONS
               value: "2"
-          image: ghcr.io/rackerlabs/genestack-images/skyline:2024.2-latest
+          image: ghcr.io/rackerlabs/genestack-images/skyline:2025.1-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -243,6 +252,12 @@ spec:
               name: complete
             - mountPath: /etc/skyline
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -294,6 +309,10 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: skyline-tls
         - emptyDir:
             medium: Memory
             sizeLimit: 1Mi
@@ -302,12 +321,20 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-yaml-698fb678fa63
+                  name: skyline-yaml-086ce127fc02
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: skyline-api-programs-c0286e96b3b1
+                  name: skyline-api-programs-79ae51d35aa0
         - emptyDir: {}
           name: state
 ---
@@ -351,27 +378,35 @@ spec:
             - /bin/sh
             - -euc
             - ln -sfn /var/lib/openstack/lib/python3*/site-packages/skyline_console/static /var/lib/skyline/console; exec nginx -e /dev/stderr -c /etc/skyline/nginx.conf
-          image: ghcr.io/rackerlabs/genestack-images/skyline:2024.2-latest
+          env:
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+            - name: INTERNAL_CA_ISSUER
+              value: internal
+          image: ghcr.io/rackerlabs/genestack-images/skyline:2025.1-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
-              sleep:
-                seconds: 5
+              exec:
+                command:
+                  - sh
+                  - /programs/no-clients.sh
+                  - "9999"
           livenessProbe:
             failureThreshold: 3
             periodSeconds: 20
             tcpSocket:
-              port: api
+              port: program
             timeoutSeconds: 10
           name: console
           ports:
-            - containerPort: 9999
-              name: api
+            - containerPort: 19999
+              name: program
           readinessProbe:
             failureThreshold: 3
             httpGet:
               path: /healthcheck
-              port: api
+              port: program
             periodSeconds: 10
             timeoutSeconds: 10
           resources:
@@ -390,7 +425,7 @@ spec:
             failureThreshold: 300
             httpGet:
               path: /healthcheck
-              port: api
+              port: program
             periodSeconds: 2
             timeoutSeconds: 5
           terminationMessagePolicy: FallbackToLogsOnError
@@ -400,9 +435,127 @@ spec:
             - mountPath: /etc/skyline
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
             - mountPath: /var/lib/skyline
               name: state
+            - mountPath: /etc/internal-tls
+              name: trust-bundle
+        - command:
+            - sh
+            - /programs/proxy.sh
+          env:
+            - name: PORT
+              value: "9999"
+            - name: PROGRAM_PORT
+              value: "19999"
+            - name: REQUESTS
+              value: "500"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
+            - name: UPLOADS
+              value: "{ req.hdr_val(Content-Length) gt 1048576 }"
+            - name: UPLOAD_REQUESTS
+              value: "250"
+          image: docker.io/library/haproxy:3.0.11
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - -c
+                  - sh /programs/no-clients.sh 9999; kill -USR1 1; while kill -0 1; do sleep 1; done
+          name: proxy
+          ports:
+            - containerPort: 9999
+              name: api
+          readinessProbe:
+            tcpSocket:
+              port: api
+          resources:
+            limits:
+              memory: 256Mi
+            requests:
+              cpu: 5m
+              memory: 16Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
+              readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - sh
+            - -c
+            - |
+              set -eu
+              bundle=$1 python=$2
+              shift 2
+              public=/etc/ssl/certs/ca-certificates.crt
+              [ -s "$public" ] || public=$("$python" -m certifi)
+              for file in "$public" "$@"; do
+                if [ -s "$file" ]; then cat "$file" && echo; fi
+              done >"$bundle"
+            - trust-bundle
+            - /etc/internal-tls/ca.crt
+            - /var/lib/openstack/bin/python
+            - /etc/internal-ca/ca.crt
+          env:
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+            - name: INTERNAL_CA_ISSUER
+              value: internal
+          image: ghcr.io/rackerlabs/genestack-images/skyline:2025.1-latest
+          imagePullPolicy: IfNotPresent
+          name: trust-bundle
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/skyline
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-ca
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/skyline
+              name: state
+            - mountPath: /etc/internal-tls
+              name: trust-bundle
       securityContext:
         fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
@@ -448,13 +601,33 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: skyline-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: skyline-nginx-conf-2b41c422ceba
+                  name: skyline-nginx-conf-f5ed99bc6ede
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: skyline-console-programs-25e0f0bbb1d5
         - emptyDir: {}
           name: state
+        - emptyDir:
+            sizeLimit: 16Mi
+          name: trust-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
 ---
 # kubernetes:autoscaling/v2:HorizontalPodAutoscaler skyline-chart/HorizontalPodAutoscaler/openstack/skyline-api
 apiVersion: autoscaling/v2
@@ -536,7 +709,7 @@ spec:
     kind: Deployment
     name: skyline-console
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-8012cb632bc2
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-efc4fe55f21f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -548,7 +721,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-db-sync-8012cb632bc2
+  name: skyline-db-sync-efc4fe55f21f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -583,7 +756,7 @@ spec:
                   key: password
                   name: skyline-database
             - name: OS_DEFAULT__DATABASE_URL
-              value: mysql://skyline:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/skyline?charset=utf8mb4
+              value: mysql://skyline:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/skyline?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DEFAULT__SECRET_KEY
               valueFrom:
                 secretKeyRef:
@@ -596,7 +769,9 @@ spec:
                   name: skyline-keystone
             - name: DATABASE_CONNECTIONS
               value: "2"
-          image: ghcr.io/rackerlabs/genestack-images/skyline:2024.2-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/skyline:2025.1-latest
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -619,6 +794,12 @@ spec:
               name: complete
             - mountPath: /etc/skyline
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -658,7 +839,7 @@ spec:
                   key: password
                   name: skyline-database
             - name: OS_DEFAULT__DATABASE_URL
-              value: mysql://skyline:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/skyline?charset=utf8mb4
+              value: mysql://skyline:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/skyline?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DEFAULT__SECRET_KEY
               valueFrom:
                 secretKeyRef:
@@ -671,7 +852,9 @@ spec:
                   name: skyline-keystone
             - name: DATABASE_CONNECTIONS
               value: "2"
-          image: ghcr.io/rackerlabs/genestack-images/skyline:2024.2-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/skyline:2025.1-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -694,6 +877,12 @@ spec:
               name: complete
             - mountPath: /etc/skyline
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -732,6 +921,14 @@ spec:
             sources:
               - configMap:
                   name: skyline-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -740,7 +937,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-13a75357f687
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-register-4ee7bb9f4eae
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -752,7 +949,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-register-13a75357f687
+  name: skyline-register-4ee7bb9f4eae
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -781,7 +978,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -792,7 +989,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: skyline-keystone
-          image: ghcr.io/rackerlabs/genestack-images/skyline:2024.2-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/skyline:2025.1-latest
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -811,6 +1010,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -842,7 +1047,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -853,7 +1058,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: skyline-keystone
-          image: ghcr.io/rackerlabs/genestack-images/skyline:2024.2-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/skyline:2025.1-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -872,6 +1079,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -898,13 +1111,21 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
                   name: skyline-register-programs-4056f9690b1b
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-c0286e96b3b1
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-79ae51d35aa0
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -920,11 +1141,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -933,15 +1159,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -950,23 +1191,220 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
   skyline.py: |
     """Completes Skyline's configuration, and says how its programs use the database.
 
@@ -1050,7 +1488,299 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-api-programs-c0286e96b3b1
+  name: skyline-api-programs-79ae51d35aa0
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-console-programs-25e0f0bbb1d5
+apiVersion: v1
+data:
+  no-clients.sh: |
+    #!/bin/sh
+    # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
+    set -eu
+    sleep 5
+    # Local port in hexadecimal, and 01 for a connection that is established:
+    # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
+    established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
+    while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  proxy.cfg: |
+    # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
+    # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
+    # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+
+    global
+      nbthread 1
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
+      log stdout format raw daemon notice
+      # Room for a token and many roles in the headers, as uwsgi has.
+      tune.bufsize 66560
+      # The key of tls.crt is in tls.key.
+      ssl-load-extra-del-ext
+      # Uploads that have begun are finished.
+      hard-stop-after 1h
+
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
+    defaults
+      mode http
+      log global
+      # A pod that ends would close connections just as clients send the next request on them.
+      option httpclose
+      option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
+      # A request whose client has given up leaves the queue.
+      option abortonclose
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
+      timeout connect 5s
+      # Long, because most clients retry no status by default: docs/load.md.
+      timeout queue 240s
+      http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
+      # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.
+      timeout client 1h
+      timeout server 1h
+
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
+    listen api
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
+      # The program writes links as its clients come: to it, all come without TLS.
+      http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
+      .if defined(DIRECT)
+      # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
+      .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
+      # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
+      http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
+      http-request deny deny_status 503 if { var(txn.shed) -m found }
+      acl overloaded var(txn.shed) -m found
+      # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
+      acl overloaded txn.sess_term_state -m str sQ
+      http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
+      server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: skyline
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: skyline
+    app.kubernetes.io/part-of: genestack
+  name: skyline-console-programs-25e0f0bbb1d5
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-job-config
@@ -1061,8 +1791,9 @@ data:
       log_dir: /dev
       log_file: stdout
       ssl_enabled: true
+      cafile: /etc/internal-tls/ca.crt
     openstack:
-      keystone_url: http://keystone-api.openstack.svc:5000/v3/
+      keystone_url: https://keystone-api.openstack.svc:5000/v3/
       interface_type: internal
       default_region: RegionOne
       sso_region: RegionOne
@@ -1094,7 +1825,7 @@ metadata:
   name: skyline-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-nginx-conf-2b41c422ceba
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-nginx-conf-f5ed99bc6ede
 apiVersion: v1
 data:
   nginx.conf: |
@@ -1129,6 +1860,9 @@ data:
         proxy_read_timeout 300s;
         proxy_send_timeout 300s;
         proxy_cookie_flags ~ secure;
+        proxy_ssl_trusted_certificate /etc/internal-tls/ca.crt;
+        proxy_ssl_verify on;
+        proxy_ssl_server_name on;
 
         # All else is read-only.
         client_body_temp_path /tmp/body;
@@ -1138,7 +1872,7 @@ data:
         scgi_temp_path /tmp/scgi;
 
         server {
-            listen 9999 default_server;
+            listen 19999 default_server;
             root /var/lib/skyline/console;
 
             # A page of the console is a path of its program's. What files are called tells their version.
@@ -1158,63 +1892,63 @@ data:
             }
 
             location /api/openstack/skyline/ {
-                proxy_pass http://skyline-api.openstack.svc:9998/;
+                proxy_pass https://skyline-api.openstack.svc:9998/;
                 proxy_set_header X-Forwarded-For $client;
                 proxy_set_header Host $http_host;
             }
 
             location /api/v1/ {
-                proxy_pass http://skyline-api.openstack.svc:9998/api/v1/;
+                proxy_pass https://skyline-api.openstack.svc:9998/api/v1/;
                 proxy_set_header X-Forwarded-For $client;
                 proxy_set_header Host $http_host;
             }
 
             location /api/openstack/regionone/keystone/ {
-                proxy_pass http://keystone-api.openstack.svc:5000/;
+                proxy_pass https://keystone-api.openstack.svc:5000/;
                 proxy_set_header X-Forwarded-For $client;
-                proxy_redirect http://keystone-api.openstack.svc:5000/ /api/openstack/regionone/keystone/;
+                proxy_redirect https://keystone-api.openstack.svc:5000/ /api/openstack/regionone/keystone/;
             }
 
             location /api/openstack/regionone/glance/ {
-                proxy_pass http://glance-api.openstack.svc:9292/;
+                proxy_pass https://glance-api.openstack.svc:9292/;
                 proxy_set_header X-Forwarded-For $client;
-                proxy_redirect http://glance-api.openstack.svc:9292/ /api/openstack/regionone/glance/;
+                proxy_redirect https://glance-api.openstack.svc:9292/ /api/openstack/regionone/glance/;
             }
 
             location /api/openstack/regionone/placement/ {
-                proxy_pass http://placement-api.openstack.svc:8778/;
+                proxy_pass https://placement-api.openstack.svc:8778/;
                 proxy_set_header X-Forwarded-For $client;
-                proxy_redirect http://placement-api.openstack.svc:8778/ /api/openstack/regionone/placement/;
+                proxy_redirect https://placement-api.openstack.svc:8778/ /api/openstack/regionone/placement/;
             }
 
             location /api/openstack/regionone/barbican/ {
-                proxy_pass http://barbican-api.openstack.svc:9311/;
+                proxy_pass https://barbican-api.openstack.svc:9311/;
                 proxy_set_header X-Forwarded-For $client;
-                proxy_redirect http://barbican-api.openstack.svc:9311/ /api/openstack/regionone/barbican/;
+                proxy_redirect https://barbican-api.openstack.svc:9311/ /api/openstack/regionone/barbican/;
             }
 
             location /api/openstack/regionone/cinder/ {
-                proxy_pass http://cinder-api.openstack.svc:8776/;
+                proxy_pass https://cinder-api.openstack.svc:8776/;
                 proxy_set_header X-Forwarded-For $client;
-                proxy_redirect http://cinder-api.openstack.svc:8776/ /api/openstack/regionone/cinder/;
+                proxy_redirect https://cinder-api.openstack.svc:8776/ /api/openstack/regionone/cinder/;
             }
 
             location /api/openstack/regionone/neutron/ {
-                proxy_pass http://neutron-api.openstack.svc:9696/;
+                proxy_pass https://neutron-api.openstack.svc:9696/;
                 proxy_set_header X-Forwarded-For $client;
-                proxy_redirect http://neutron-api.openstack.svc:9696/ /api/openstack/regionone/neutron/;
+                proxy_redirect https://neutron-api.openstack.svc:9696/ /api/openstack/regionone/neutron/;
             }
 
             location /api/openstack/regionone/nova/ {
-                proxy_pass http://nova-api.openstack.svc:8774/;
+                proxy_pass https://nova-api.openstack.svc:8774/;
                 proxy_set_header X-Forwarded-For $client;
-                proxy_redirect http://nova-api.openstack.svc:8774/ /api/openstack/regionone/nova/;
+                proxy_redirect https://nova-api.openstack.svc:8774/ /api/openstack/regionone/nova/;
             }
 
             location /api/openstack/regionone/heat/ {
-                proxy_pass http://heat-api.openstack.svc:8004/;
+                proxy_pass https://heat-api.openstack.svc:8004/;
                 proxy_set_header X-Forwarded-For $client;
-                proxy_redirect http://heat-api.openstack.svc:8004/ /api/openstack/regionone/heat/;
+                proxy_redirect https://heat-api.openstack.svc:8004/ /api/openstack/regionone/heat/;
             }
         }
     }
@@ -1227,7 +1961,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-nginx-conf-2b41c422ceba
+  name: skyline-nginx-conf-f5ed99bc6ede
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-ccca3ccb8802
@@ -1612,7 +2346,7 @@ metadata:
   name: skyline-register-programs-4056f9690b1b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-yaml-698fb678fa63
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-yaml-086ce127fc02
 apiVersion: v1
 data:
   skyline.yaml: |
@@ -1620,8 +2354,9 @@ data:
       log_dir: /dev
       log_file: stdout
       ssl_enabled: true
+      cafile: /etc/internal-tls/ca.crt
     openstack:
-      keystone_url: http://keystone-api.openstack.svc:5000/v3/
+      keystone_url: https://keystone-api.openstack.svc:5000/v3/
       interface_type: internal
       default_region: RegionOne
       sso_region: RegionOne
@@ -1651,7 +2386,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-yaml-698fb678fa63
+  name: skyline-yaml-086ce127fc02
   namespace: openstack
 ---
 # kubernetes:core/v1:Service skyline-chart/Service/openstack/skyline-api
@@ -1746,6 +2481,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:
