@@ -46,6 +46,7 @@ export const standardSet = [
   "test/plugins/proxy.test.ts",
   "test/golden/stacks.test.ts",
   "test/golden/invariants.test.ts",
+  "test/services/advisories.test.ts",
   "test/services/all.test.ts",
   "test/services/backends.test.ts",
   "test/services/catalog.test.ts",

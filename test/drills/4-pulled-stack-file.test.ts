@@ -15,6 +15,11 @@ const update = "pulumi up --stack aio --yes --non-interactive --suppress-outputs
 const readBootId =
   "ssh -i key -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null root@172.24.4.10 cat /proc/sys/kernel/random/boot_id";
 
+const createStack = (name: string) =>
+  checkout.shell(`openstack stack create --wait --template "$TEMPLATE" ${name}`, {
+    TEMPLATE: `${project}/test/fixtures/scaling-stack.yaml`,
+  });
+
 let checkout: Checkout;
 let bootId: string;
 
@@ -27,6 +32,7 @@ before(async () => {
     openstack keypair create --private-key key key && chmod 600 key
     openstack server create --image tiny --flavor m1.tiny --key-name key --security-group pings \\
       --nic net-id=external,v4-fixed-ip=172.24.4.10 --wait first`);
+  await createStack("old");
   bootId = await eventually("a login to the instance", 600, () => checkout.shell(readBootId));
   await checkout.checkOut((await run("git", ["rev-parse", "HEAD"], { cwd: project })).trim());
 });
@@ -56,3 +62,23 @@ test("One update takes the new code, and keeps the releases and the running inst
   assert.equal(await checkout.shell(readBootId), bootId);
   await checkout.shell("genestack verify --stack aio");
 });
+
+test("Heat stacks from before and after the update scale by their trusts, and can be deleted", async () => {
+  await createStack("new");
+  for (const name of ["old", "new"]) {
+    await checkout.shell(`openstack stack resource signal ${name} grow`);
+    const size = `openstack stack output show ${name} size -f value -c output_value`;
+    await eventually(`${name} has grown`, 120, async () => (await checkout.shell(size)).trim() === "2");
+  }
+  await checkout.shell("openstack stack delete --yes --wait old new");
+});
+
+for (const name of ["advisories", "logins"])
+  test(`services/${name} passes on 2024.1`, async (context) => {
+    const file = `test/services/${name}.test.ts`;
+    const output = await checkout.shell(
+      `node --import=tsx --test --test-reporter=spec ${file} 2>&1 || echo FAILED`,
+    );
+    assert.doesNotMatch(output, /^FAILED$/m, output);
+    context.diagnostic(/pass [1-9]\d*/.exec(output)![0]);
+  });
