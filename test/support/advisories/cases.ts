@@ -101,13 +101,14 @@ export async function logIn(identity: object, scope?: object): Promise<Session> 
     ]),
   );
   const { token } = await answer;
-  return { token, user: user.id, project: project.id, urls, call: callWith(urls, token) };
+  return { token, user: user.id, project: project?.id, urls, call: callWith(urls, token) };
 }
 
-export function logInAsAdmin(): Promise<Session> {
+/** @param scope Default: the administrator's project. */
+export function logInAsAdmin(scope?: object): Promise<Session> {
   const { username, password, user_domain_name, project_name, project_domain_name } = clouds();
   return logIn(
     { password: { user: { name: username, password, domain: { name: user_domain_name } } } },
-    { project: { name: project_name, domain: { name: project_domain_name } } },
+    scope ?? { project: { name: project_name, domain: { name: project_domain_name } } },
   );
 }

@@ -52,7 +52,7 @@ export const computeCases: Case[] = [
     name: "OSSA-2026-055: a failed rebuild leaves no stale volume connection, and can be repeated",
     type: "compute",
     async run(users, defer) {
-      const { alice } = users;
+      const { admin, alice } = users;
       const imageRef = await imageWith(alice, defer, "raw", Buffer.alloc(1 << 20));
       const tooLarge = await imageWith(alice, defer, "qcow2", largeQcow2());
       const volumes = [await createVolume(alice, defer, { imageRef }), await createVolume(alice, defer)];
@@ -81,6 +81,10 @@ export const computeCases: Case[] = [
         await connectionsAfterRebuild(tooLarge, /"status": "ERROR".*"OS-EXT-STS:task_state": null/s),
         0,
       );
+      // The failure leaves the volumes reserved, and Nova refuses to rebuild until an administrator resets them.
+      const reset = { "os-reset_status": { status: "in-use" } };
+      for (const uuid of volumes)
+        await expect(202, admin.call("volumev3", `POST /volumes/${uuid}/action`, reset));
       assert.equal(await connectionsAfterRebuild(imageRef, active), 2);
     },
   },

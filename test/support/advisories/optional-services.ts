@@ -1,13 +1,16 @@
 import assert from "node:assert/strict";
 import { gzipSync } from "node:zlib";
 import { sql } from "../cloud";
-import { type Answer, type Case, expect, type Session, uniqueName } from "./cases";
+import { type Answer, type Case, expect, logInAsAdmin, type Session, uniqueName } from "./cases";
 import { type Defer, remove, untilMatches } from "./resources";
 
 const ironicVersion = (version = "1.80") => ({ "x-openstack-ironic-api-version": version });
 
 const baremetal = ({ call }: Session, request: string, body?: unknown): Promise<Answer> =>
   call("baremetal", request, body, ironicVersion());
+
+/** Only a system administrator may call a vendor's methods, or enroll a node for another project. */
+const logInToSystem = (): Promise<Session> => logInAsAdmin({ system: { all: true } });
 
 async function createNode(
   admin: Session,
@@ -78,14 +81,16 @@ export const optionalServiceCases: Case[] = [
     name: "OSSA-2026-040: Blazar serves leases only through v1",
     type: "reservation",
     async run({ alice }) {
-      await expect(404, alice.call("reservation", "GET /../v2/leases"));
+      // Pecan's answer for a path without a controller.
+      await expect(405, alice.call("reservation", "GET /../v2/leases"));
       await expect(200, alice.call("reservation", "GET /leases"));
     },
   },
   {
     name: "OSSA-2026-047: Ironic refuses a path as a subscription's ID",
     type: "baremetal",
-    async run({ admin }, defer) {
+    async run(_, defer) {
+      const admin = await logInToSystem();
       const { path } = await createNode(admin, defer);
       const answerTo = async (id: string): Promise<string> =>
         (await baremetal(admin, `DELETE ${path}/vendor_passthru?method=delete_subscription`, { id })).text;
@@ -97,8 +102,8 @@ export const optionalServiceCases: Case[] = [
   {
     name: "OSSA-2026-048: a lessee's member does not set maintenance with PATCH",
     type: "baremetal",
-    async run({ admin, alice, aliceElsewhere }, defer) {
-      const { path } = await createNode(admin, defer, {
+    async run({ alice, aliceElsewhere }, defer) {
+      const { path } = await createNode(await logInToSystem(), defer, {
         owner: alice.project,
         lessee: aliceElsewhere.project,
       });

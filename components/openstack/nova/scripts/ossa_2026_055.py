@@ -32,6 +32,6 @@ def forget_boot_volume(detach: Function, context: Any, instance: Any, mapping: A
 
 @around("nova.virt.block_device", "DriverVolumeBlockDevice.driver_detach")
 def skip_forgotten(detach: Function, *arguments: Any, **options: Any) -> None:
-    """Lets the user repeat a failed rebuild, which detaches the data volumes again."""
+    """A second rebuild detaches the data volumes again, and would fail without their connections."""
     if detach.__self__["connection_info"]:
         detach(*arguments, **options)
