@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { after, before, test } from "node:test";
-import { services } from "../../components/openstack/definitions";
 import { type ServiceName, serviceNames } from "../../settings/schema";
+import { services } from "../../settings/services";
 import { endpoints, eventually, kubectlJson, namespace, secret } from "../support/cloud";
 import { type Response, send } from "../support/requests";
 import {
@@ -233,37 +233,42 @@ test("Every service has a case, except Ceilometer, which listens on no port", as
   );
 });
 
-for (const [service, { client, owner = "member", create, path, stranger }] of Object.entries(cases))
-  test(`${service}: a reader cannot create or delete, and another project's member is kept out`, async () => {
-    const type = services.find((one) => one.name === service)!.endpoints.api?.type;
-    const as = client ?? (async (person: Person) => api(person, type!));
-    const [asOwner, asReader, asStranger] = [await as(owner), await as("reader"), await as("stranger")];
-    const [call, body] = create();
+async function check(
+  service: string,
+  { client, owner = "member", create, path, stranger }: Case,
+): Promise<void> {
+  const type = services.find((one) => one.name === service)!.endpoints.api?.type;
+  const as = client ?? (async (person: Person) => api(person, type!));
+  const [asOwner, asReader, asStranger] = [await as(owner), await as("reader"), await as("stranger")];
+  const [call, body] = create();
 
-    await refused(asReader(call, { body }));
-    const resource = path(json(await asOwner(call, { body })));
-    try {
-      await refused(asReader(`DELETE ${resource}`));
-      for (const method of ["GET", "DELETE"] as const)
-        await refused(asStranger(`${method} ${resource}`), stranger?.[method] ?? [403, 404]);
-      successful(await asOwner(`GET ${resource}`));
-    } finally {
-      await remove(asOwner, resource);
-    }
-  });
+  await refused(asReader(call, { body }));
+  const resource = path(json(await asOwner(call, { body })));
+  try {
+    await refused(asReader(`DELETE ${resource}`));
+    for (const method of ["GET", "DELETE"] as const)
+      await refused(asStranger(`${method} ${resource}`), stranger?.[method] ?? [403, 404]);
+    successful(await asOwner(`GET ${resource}`));
+  } finally {
+    await remove(asOwner, resource);
+  }
+}
+
+test(
+  "A reader cannot create or delete, and another project's member is kept out",
+  { concurrency: 5 },
+  async (context) => {
+    await Promise.all(
+      Object.entries(cases).map(([service, one]) => context.test(service, () => check(service, one))),
+    );
+  },
+);
 
 test("A reader cannot create a key pair", async () => {
   const body = { keypair: { name } };
   await refused(api("reader", "compute")("POST /os-keypairs", { body }));
   successful(await api("member", "compute")("POST /os-keypairs", { body }));
   await remove(api("member", "compute"), `/os-keypairs/${name}`);
-});
-
-test("A reader cannot have Neutron allocate a topology", async () => {
-  const call = `GET /v2.0/auto-allocated-topology/${project}?fields=dry-run`;
-  // Neutron answers a denied GET with 404, and a dry run with 409 unless it has a default subnet pool.
-  await refused(api("reader", "network")(call), [404]);
-  assert.ok([200, 409].includes((await api("member", "network")(call)).status));
 });
 
 test("In a zone that is shared with its project, a member adds records and a reader does not", async () => {

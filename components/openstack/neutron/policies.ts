@@ -3,8 +3,6 @@ import type { Policies } from "../../../releases/catalogue/policies";
 export const policies = (release: string): Policies => ({
   // It decides operations that have no rule, such as writes to address groups. By default it admits any role in the project.
   default: "rule:context_is_admin or (role:member and rule:owner)",
-  // This GET creates a network and a router.
-  get_auto_allocated_topology: "rule:admin_only or (role:member and project_id:%(project_id)s)",
   // From 2026.2, any role creates ports on a shared network.
   ...(release >= "2026.2" && {
     create_port:

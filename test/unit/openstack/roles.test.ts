@@ -104,6 +104,8 @@ const allowed: Record<string, Record<string, string[]>> = {
     "The first list of a project's security groups adds the default group, which every project has.": [
       "create_default_security_group",
     ],
+    "It creates a network and a router before Neutron checks any rule, but only if an administrator has made an external network and a subnet pool the defaults.":
+      ["get_auto_allocated_topology"],
     [onlyReads]: ["get_flavor_service_profile"],
     [unused]: ["rule_default_sg"],
   },
@@ -125,7 +127,7 @@ const referencesOf = (check: string): string[] => {
 /** Some rules that write are documented with GET, so the name counts too. */
 const isRead = (name: string, methods: NonNullable<Rule["methods"]>): boolean =>
   methods.every((method) => ["GET", "HEAD"].includes(method)) &&
-  !/(^|[:_ ])(create|update|delete|add|remove|set|post|put)($|[:_ ])/.test(name);
+  !/(^|[:_ ])(create|update|delete|add|remove|set|post|put|auto_allocated)($|[:_ ])/.test(name);
 
 /** Rules that may guard a write: all but the documented reads, and the aliases that other rules refer to. */
 function possibleWrites({ rules }: Enforcer): string[] {
