@@ -1,4 +1,3 @@
-import { shippedRelease } from "../../releases/versions";
 import type { KubeObject } from "../chart";
 
 /** Not `monitoring`, which many clusters have for their own. */
@@ -25,7 +24,7 @@ export const namespacesOf = ({ monitoring }: { monitoring: { enabled?: boolean }
 export const shippedReleaseAnnotation = "genestack.io/shipped-release";
 
 /** A namespace of the cloud. */
-export const namespaceObject = (name: NamespaceName): KubeObject => ({
+export const namespaceObject = (name: NamespaceName, annotations?: Record<string, string>): KubeObject => ({
   apiVersion: "v1",
   kind: "Namespace",
   metadata: {
@@ -34,6 +33,6 @@ export const namespaceObject = (name: NamespaceName): KubeObject => ({
       "app.kubernetes.io/part-of": "genestack",
       "pod-security.kubernetes.io/enforce": podSecurity[name],
     },
-    ...(name === "openstack" && { annotations: { [shippedReleaseAnnotation]: shippedRelease } }),
+    ...(annotations && { annotations }),
   },
 });

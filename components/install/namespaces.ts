@@ -1,8 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
+import { shippedRelease } from "../../releases/versions";
 import type { Settings } from "../../settings/schema";
 import { registerObject } from "../chart";
 import { checkMoved, type Target } from "../cluster/bind";
-import { type NamespaceName, namespaceObject } from "../infrastructure/namespace";
+import { type NamespaceName, namespaceObject, shippedReleaseAnnotation } from "../infrastructure/namespace";
 import { pullSecret, pullSecretName } from "./image-pull-secret";
 
 /** Of database, queue, cache, the operators, OVN and node agents. */
@@ -47,7 +48,8 @@ export function createNamespace(
   target?: Promise<Target>,
 ): pulumi.Resource {
   const options = { parent, retainOnDelete: settings.retainData };
-  const namespace = registerObject(name, namespaceObject(name), options);
+  const annotations = name === "openstack" ? { [shippedReleaseAnnotation]: shippedRelease } : undefined;
+  const namespace = registerObject(name, namespaceObject(name, annotations), options);
   if (target) pulumi.all([namespace.metadata, target]).apply(([{ uid }, found]) => checkMoved(uid, found));
   const secret = pullSecret(name, settings);
   return secret

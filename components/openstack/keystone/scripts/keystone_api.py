@@ -7,10 +7,9 @@ require the same roles: https://security.openstack.org/ossa/OSSA-2025-002.html
 from typing import Any
 
 import flask
+import keystone_totp
 from keystone import exception
 from keystone.common.context import REQUEST_CONTEXT_ENV
-
-import keystone_totp
 
 application = keystone_totp.load()
 
