@@ -41,7 +41,7 @@ after(() => checkout?.remove());
 test("The pulled stack file is refused with the command that continues, and nothing changes", async () => {
   const generations = () =>
     checkout.shell(
-      "kubectl get deployments,statefulsets,jobs -A -o custom-columns=:metadata.name,:metadata.generation -l app.kubernetes.io/managed-by=pulumi",
+      "kubectl get deployments,statefulsets,cronjobs,configmaps -A -o custom-columns=:metadata.name,:metadata.generation -l app.kubernetes.io/managed-by=pulumi",
     );
   const before = await generations();
   const refusal = await checkout.shell(`if ${update} --skip-preview 2>&1; then exit 1; fi`);
