@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { defaultServices, requirements, serviceNames, type ServiceName } from "../../settings/schema";
 import { yamlExamples } from "../support/manual";
-import { objectsOf, previewSteps } from "../support/preview";
+import { objectsOf, previewSteps, withoutInternalTls } from "../support/preview";
 
 /* Every YAML example of the manual passes a preview of `base`. */
 
@@ -28,7 +28,7 @@ describe("Previews", { concurrency: 2 }, () => {
   for (const { place, config } of examples)
     test(place, async () => {
       assert.ok(Object.keys(config).every((key) => key.startsWith("genestack:")));
-      const overlay = { "genestack:services": servicesFor(config), ...config };
+      const overlay = { ...withoutInternalTls, "genestack:services": servicesFor(config), ...config };
       const objects = objectsOf(await previewSteps("base", overlay));
       assert.ok(objects.some(({ object }) => object.metadata.name === "keystone-api"));
     });

@@ -2,14 +2,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { addresses } from "../../settings/addresses";
 import { defaultServices, serviceNames } from "../../settings/schema";
-import { objectsOf, previewSteps } from "../support/preview";
+import { objectsOf, previewSteps, withoutInternalTls } from "../support/preview";
 
 test("Services that a cloud has only where it names them stand beside the others", async () => {
   const gateway = { class: "public", certificate: { issuer: "letsencrypt" } };
   const settings = {
     "genestack:services": serviceNames,
     "genestack:gateway": gateway,
-    "genestack:ceilometer": { release: "2025.1" },
+    ...withoutInternalTls,
   };
   const objects = objectsOf(await previewSteps("base", settings));
   const routes = objects.filter(({ object }) => object.kind === "HTTPRoute");

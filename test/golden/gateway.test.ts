@@ -2,9 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { addresses } from "../../settings/addresses";
 import { defaultServices } from "../../settings/schema";
-import { objectsOf, previewSteps, type Step } from "../support/preview";
+import { objectsOf, previewSteps, type Step, withoutInternalTls } from "../support/preview";
 
-const previewWith = (gateway: object) => previewSteps("base", { "genestack:gateway": gateway });
+const previewWith = (gateway: object) =>
+  previewSteps("base", { ...withoutInternalTls, "genestack:gateway": gateway });
 
 /** The objects of a preview, by their kind. */
 function objectsIn(steps: Step[]) {

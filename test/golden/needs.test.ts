@@ -18,7 +18,9 @@ async function render(settings: object) {
   const steps = await previewSteps("base", { ...everything, ...overlay });
   return {
     objects: objectsOf(steps).map(({ object }) => object as any),
-    spec: specOf(cloudSettings({ footprint: "base", domain: "cloud.example.org", ...settings })),
+    spec: specOf(
+      cloudSettings({ footprint: "base", domain: "cloud.example.org", release: "2026.1", ...settings }),
+    ),
   };
 }
 

@@ -5,7 +5,7 @@ import { serviceNames } from "../../settings/schema";
 import { addressesOf, connectionsTo, database, peerOf, queue } from "../support/connections";
 import { podsOf, type RunsPods } from "../support/golden";
 import { allows, type Peer, type Pod } from "../support/network-policy";
-import { objectsOf, type Overlay, previewSteps } from "../support/preview";
+import { objectsOf, type Overlay, previewSteps, withoutInternalTls } from "../support/preview";
 
 /* The NetworkPolicies of clouds with every service, evaluated by the specification. */
 
@@ -49,13 +49,22 @@ const patches = [
 
 const clouds: [title: string, stack: string, overlay: Overlay][] = [
   ["aio", "aio", everything],
-  ["base", "base", { ...everything, "genestack:queue": { patches }, "genestack:cache": { patches } }],
+  [
+    "base",
+    "base",
+    { ...everything, ...withoutInternalTls, "genestack:queue": { patches }, "genestack:cache": { patches } },
+  ],
   ["aio with host-network pods", "aio", hostNetwork],
   ["base with host-network pods and internalTls", "base", { ...hostNetwork, "genestack:internalTls": true }],
   [
     "base on 2026.1 with node certificates",
     "base",
-    { ...hostNetwork, "genestack:release": "2026.1", "genestack:nodeCertificates": true },
+    {
+      ...hostNetwork,
+      ...withoutInternalTls,
+      "genestack:release": "2026.1",
+      "genestack:nodeCertificates": true,
+    },
   ],
 ];
 
@@ -152,7 +161,7 @@ for (const [title, stack, overlay] of clouds)
 
     test("workloads reach the services that they call", () => {
       const present = Object.entries(optionalCallers).filter(
-        ([name]) => find(name) || "genestack:internalTls" in overlay,
+        ([name]) => find(name) || overlay["genestack:internalTls"] === true,
       );
       const failures = [...Object.entries(callers), ...present].flatMap(([name, services]) =>
         blocked(find(name) ?? assert.fail(`there is no workload ${name}`), services.map(addressOf)),

@@ -11,7 +11,11 @@ import { objectsOf, type Overlay, previewSteps } from "../support/preview";
 const services = ["keystone", "glance", "placement"];
 
 async function objects(settings: Overlay): Promise<StackObject[]> {
-  const steps = await previewSteps("base", { "genestack:services": services, ...settings });
+  const steps = await previewSteps("base", {
+    "genestack:release": "",
+    "genestack:services": services,
+    ...settings,
+  });
   return objectsOf(steps).map(({ object }) => ({ object: object as StackObject["object"] }));
 }
 

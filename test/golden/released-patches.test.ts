@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
-import { objectsOf, previewFromNothing, type Step } from "../support/preview";
+import { objectsOf, previewFromNothing, type Step, withoutInternalTls } from "../support/preview";
 
 /* JSON patches with the list indexes of commit 96358fd. */
 
@@ -22,6 +22,9 @@ let preview: { steps: Step[]; diagnostics: { severity: string; message: string }
 
 before(async () => {
   const { code, stdout, stderr } = await previewFromNothing("base", ["--json"], {
+    // As in the stack file that these patches were written for.
+    ...withoutInternalTls,
+    "genestack:release": "",
     "genestack:nova": {
       patches: [
         replace("Deployment", "nova-api", "containers/0/command/3", "--processes=1"),

@@ -26,6 +26,9 @@ export interface Step {
 /** Configuration beside that of the stack file: genestack:<key> -> value. */
 export type Overlay = Record<string, unknown>;
 
+/** For `base` with a gateway or a domain that its internal TLS does not combine with. */
+export const withoutInternalTls: Overlay = { "genestack:internalTls": false };
+
 /** All services, and monitoring. */
 export const everything: Overlay = {
   "genestack:services": serviceNames,
