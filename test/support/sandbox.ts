@@ -63,7 +63,7 @@ export async function inSandbox<T>(
         cwd: folder,
         // Halves the time of a preview from nothing.
         env: args[0] === "preview" ? { ...env, PULUMI_SKIP_CHECKPOINTS: "true" } : env,
-        timeout: 180,
+        timeout: 600,
       });
     const init = await pulumi("stack", "init");
     if (init.code !== 0) throw new Error(init.stderr);

@@ -438,9 +438,9 @@ spec:
               - configMap:
                   name: neutron-conf-c816fd89d4ae
               - configMap:
-                  name: neutron-ml2-conf-ini-713ea04c4cf1
+                  name: neutron-ml2-conf-ini-813a590d65ed
               - configMap:
-                  name: neutron-policy-yaml-cc74e3aa4ba8
+                  name: neutron-policy-yaml-41d6ca7b0758
         - name: ovn
           secret:
             defaultMode: 288
@@ -658,7 +658,7 @@ spec:
               - configMap:
                   name: neutron-conf-c816fd89d4ae
               - configMap:
-                  name: neutron-ml2-conf-ini-713ea04c4cf1
+                  name: neutron-ml2-conf-ini-813a590d65ed
         - name: ovn
           secret:
             defaultMode: 288
@@ -876,7 +876,7 @@ spec:
               - configMap:
                   name: neutron-conf-c816fd89d4ae
               - configMap:
-                  name: neutron-ml2-conf-ini-713ea04c4cf1
+                  name: neutron-ml2-conf-ini-813a590d65ed
         - name: ovn
           secret:
             defaultMode: 288
@@ -1177,7 +1177,7 @@ spec:
                   - configMap:
                       name: neutron-conf-c816fd89d4ae
                   - configMap:
-                      name: neutron-ml2-conf-ini-713ea04c4cf1
+                      name: neutron-ml2-conf-ini-813a590d65ed
             - name: ovn
               secret:
                 defaultMode: 288
@@ -2436,7 +2436,7 @@ data:
     [ml2]
     mechanism_drivers = ovn
     type_drivers = geneve,vlan,flat
-    tenant_network_types = geneve
+    project_network_types = geneve
     extension_drivers = port_security,qos,dns_domain_ports
     overlay_ip_version = 4
 
@@ -2560,14 +2560,14 @@ metadata:
   name: neutron-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ml2-conf-ini-713ea04c4cf1
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ml2-conf-ini-813a590d65ed
 apiVersion: v1
 data:
   ml2_conf.ini: |
     [ml2]
     mechanism_drivers = ovn
     type_drivers = geneve,vlan,flat
-    tenant_network_types = geneve
+    project_network_types = geneve
     extension_drivers = port_security,qos,dns_domain_ports
     overlay_ip_version = 4
 
@@ -2601,7 +2601,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-ml2-conf-ini-713ea04c4cf1
+  name: neutron-ml2-conf-ini-813a590d65ed
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-metadata-agent-ini-1eac7d869711
@@ -3034,12 +3034,11 @@ metadata:
   name: neutron-periodic-programs-a157ec1bdc2a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-policy-yaml-cc74e3aa4ba8
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-policy-yaml-41d6ca7b0758
 apiVersion: v1
 data:
   policy.yaml: |
     default: rule:context_is_admin or (role:member and rule:owner)
-    get_auto_allocated_topology: rule:admin_only or (role:member and project_id:%(project_id)s)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -3049,7 +3048,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-policy-yaml-cc74e3aa4ba8
+  name: neutron-policy-yaml-41d6ca7b0758
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-a8d70d242b99

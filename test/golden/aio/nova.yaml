@@ -489,7 +489,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-af5c3ec3b322
+                  name: nova-compute-programs-4ad57a97114d
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -1124,7 +1124,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-785eecccbfab
+                  name: nova-api-programs-4024ce40cc4d
         - emptyDir: {}
           name: state
 ---
@@ -1411,7 +1411,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-metadata-programs-aeb07a617aa3
+                  name: nova-metadata-programs-2f8311aebb88
         - emptyDir: {}
           name: state
 ---
@@ -5126,7 +5126,7 @@ metadata:
   name: nova-api-conf-ce5838ed5f2c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-785eecccbfab
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-4024ce40cc4d
 apiVersion: v1
 data:
   advisories.py: |
@@ -5282,7 +5282,7 @@ data:
 
     @around("nova.virt.block_device", "DriverVolumeBlockDevice.driver_detach")
     def skip_forgotten(detach: Function, *arguments: Any, **options: Any) -> None:
-        """Lets the user repeat a failed rebuild, which detaches the data volumes again."""
+        """A second rebuild detaches the data volumes again, and would fail without their connections."""
         if detach.__self__["connection_info"]:
             detach(*arguments, **options)
   proxy.cfg: |
@@ -5617,7 +5617,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-785eecccbfab
+  name: nova-api-programs-4024ce40cc4d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a
@@ -5714,7 +5714,7 @@ metadata:
   name: nova-compute-conf-1002300cf124
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-af5c3ec3b322
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-4ad57a97114d
 apiVersion: v1
 data:
   advisories.py: |
@@ -5933,7 +5933,7 @@ data:
 
     @around("nova.virt.block_device", "DriverVolumeBlockDevice.driver_detach")
     def skip_forgotten(detach: Function, *arguments: Any, **options: Any) -> None:
-        """Lets the user repeat a failed rebuild, which detaches the data volumes again."""
+        """A second rebuild detaches the data volumes again, and would fail without their connections."""
         if detach.__self__["connection_info"]:
             detach(*arguments, **options)
 immutable: true
@@ -5945,7 +5945,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-af5c3ec3b322
+  name: nova-compute-programs-4ad57a97114d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-4c10fe8f70d0
@@ -6737,7 +6737,7 @@ metadata:
   name: nova-libvirt-programs-6ac2069b3adf
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-metadata-programs-aeb07a617aa3
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-metadata-programs-2f8311aebb88
 apiVersion: v1
 data:
   advisories.py: |
@@ -6856,7 +6856,7 @@ data:
 
     @around("nova.virt.block_device", "DriverVolumeBlockDevice.driver_detach")
     def skip_forgotten(detach: Function, *arguments: Any, **options: Any) -> None:
-        """Lets the user repeat a failed rebuild, which detaches the data volumes again."""
+        """A second rebuild detaches the data volumes again, and would fail without their connections."""
         if detach.__self__["connection_info"]:
             detach(*arguments, **options)
   proxy.cfg: |
@@ -7191,7 +7191,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-metadata-programs-aeb07a617aa3
+  name: nova-metadata-programs-2f8311aebb88
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2

@@ -327,7 +327,7 @@ spec:
               - configMap:
                   name: horizon-barbican-policy-yaml-9427d81068b2
               - configMap:
-                  name: horizon-neutron-policy-yaml-cc74e3aa4ba8
+                  name: horizon-neutron-policy-yaml-41d6ca7b0758
               - configMap:
                   name: horizon-nova-policy-yaml-a649f1fc721c
               - configMap:
@@ -1213,12 +1213,11 @@ metadata:
   name: horizon-local-settings-py-cc88f3274ed0
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-neutron-policy-yaml-cc74e3aa4ba8
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-neutron-policy-yaml-41d6ca7b0758
 apiVersion: v1
 data:
   neutron_policy.yaml: |
     default: rule:context_is_admin or (role:member and rule:owner)
-    get_auto_allocated_topology: rule:admin_only or (role:member and project_id:%(project_id)s)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1228,7 +1227,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-neutron-policy-yaml-cc74e3aa4ba8
+  name: horizon-neutron-policy-yaml-41d6ca7b0758
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-nova-policy-yaml-a649f1fc721c

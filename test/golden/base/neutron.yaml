@@ -473,9 +473,9 @@ spec:
               - configMap:
                   name: neutron-conf-9e5930fe9e2d
               - configMap:
-                  name: neutron-ml2-conf-ini-189f538402f2
+                  name: neutron-ml2-conf-ini-51e0546f8d09
               - configMap:
-                  name: neutron-policy-yaml-cc74e3aa4ba8
+                  name: neutron-policy-yaml-41d6ca7b0758
         - name: database-tls
           secret:
             defaultMode: 288
@@ -707,7 +707,7 @@ spec:
               - configMap:
                   name: neutron-conf-9e5930fe9e2d
               - configMap:
-                  name: neutron-ml2-conf-ini-189f538402f2
+                  name: neutron-ml2-conf-ini-51e0546f8d09
         - name: database-tls
           secret:
             defaultMode: 288
@@ -939,7 +939,7 @@ spec:
               - configMap:
                   name: neutron-conf-9e5930fe9e2d
               - configMap:
-                  name: neutron-ml2-conf-ini-189f538402f2
+                  name: neutron-ml2-conf-ini-51e0546f8d09
         - name: database-tls
           secret:
             defaultMode: 288
@@ -1264,7 +1264,7 @@ spec:
                   - configMap:
                       name: neutron-conf-9e5930fe9e2d
                   - configMap:
-                      name: neutron-ml2-conf-ini-189f538402f2
+                      name: neutron-ml2-conf-ini-51e0546f8d09
             - name: database-tls
               secret:
                 defaultMode: 288
@@ -2638,7 +2638,7 @@ data:
     [ml2]
     mechanism_drivers = ovn
     type_drivers = geneve,vlan,flat
-    tenant_network_types = geneve
+    project_network_types = geneve
     extension_drivers = port_security,qos,dns_domain_ports
     overlay_ip_version = 4
 
@@ -2769,14 +2769,14 @@ metadata:
   name: neutron-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ml2-conf-ini-189f538402f2
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ml2-conf-ini-51e0546f8d09
 apiVersion: v1
 data:
   ml2_conf.ini: |
     [ml2]
     mechanism_drivers = ovn
     type_drivers = geneve,vlan,flat
-    tenant_network_types = geneve
+    project_network_types = geneve
     extension_drivers = port_security,qos,dns_domain_ports
     overlay_ip_version = 4
 
@@ -2810,7 +2810,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-ml2-conf-ini-189f538402f2
+  name: neutron-ml2-conf-ini-51e0546f8d09
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-metadata-agent-ini-0909bb88ad4d
@@ -3245,12 +3245,11 @@ metadata:
   name: neutron-periodic-programs-a157ec1bdc2a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-policy-yaml-cc74e3aa4ba8
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-policy-yaml-41d6ca7b0758
 apiVersion: v1
 data:
   policy.yaml: |
     default: rule:context_is_admin or (role:member and rule:owner)
-    get_auto_allocated_topology: rule:admin_only or (role:member and project_id:%(project_id)s)
 immutable: true
 kind: ConfigMap
 metadata:
@@ -3260,7 +3259,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-policy-yaml-cc74e3aa4ba8
+  name: neutron-policy-yaml-41d6ca7b0758
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-register-programs-328fb35d0329

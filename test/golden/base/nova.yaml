@@ -559,7 +559,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-7c8950ecabf4
+                  name: nova-compute-programs-acd967ed7c67
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -1271,7 +1271,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-fb0bb6f3e54c
+                  name: nova-api-programs-752a71f04972
         - emptyDir: {}
           name: state
 ---
@@ -1579,7 +1579,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-metadata-programs-52d12b73f9f6
+                  name: nova-metadata-programs-1cc697eda885
         - emptyDir: {}
           name: state
 ---
@@ -5697,7 +5697,7 @@ metadata:
   name: nova-api-conf-ce5838ed5f2c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-fb0bb6f3e54c
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-752a71f04972
 apiVersion: v1
 data:
   advisories.py: |
@@ -5853,7 +5853,7 @@ data:
 
     @around("nova.virt.block_device", "DriverVolumeBlockDevice.driver_detach")
     def skip_forgotten(detach: Function, *arguments: Any, **options: Any) -> None:
-        """Lets the user repeat a failed rebuild, which detaches the data volumes again."""
+        """A second rebuild detaches the data volumes again, and would fail without their connections."""
         if detach.__self__["connection_info"]:
             detach(*arguments, **options)
   proxy.cfg: |
@@ -6218,7 +6218,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-fb0bb6f3e54c
+  name: nova-api-programs-752a71f04972
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a
@@ -6318,7 +6318,7 @@ metadata:
   name: nova-compute-conf-58303d00dbb3
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-7c8950ecabf4
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-acd967ed7c67
 apiVersion: v1
 data:
   advisories.py: |
@@ -6549,7 +6549,7 @@ data:
 
     @around("nova.virt.block_device", "DriverVolumeBlockDevice.driver_detach")
     def skip_forgotten(detach: Function, *arguments: Any, **options: Any) -> None:
-        """Lets the user repeat a failed rebuild, which detaches the data volumes again."""
+        """A second rebuild detaches the data volumes again, and would fail without their connections."""
         if detach.__self__["connection_info"]:
             detach(*arguments, **options)
   server_files.py: |
@@ -6727,7 +6727,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-7c8950ecabf4
+  name: nova-compute-programs-acd967ed7c67
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-0a91d1ba7502
@@ -7553,7 +7553,7 @@ metadata:
   name: nova-libvirt-programs-24d5f3f4ee78
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-metadata-programs-52d12b73f9f6
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-metadata-programs-1cc697eda885
 apiVersion: v1
 data:
   advisories.py: |
@@ -7672,7 +7672,7 @@ data:
 
     @around("nova.virt.block_device", "DriverVolumeBlockDevice.driver_detach")
     def skip_forgotten(detach: Function, *arguments: Any, **options: Any) -> None:
-        """Lets the user repeat a failed rebuild, which detaches the data volumes again."""
+        """A second rebuild detaches the data volumes again, and would fail without their connections."""
         if detach.__self__["connection_info"]:
             detach(*arguments, **options)
   proxy.cfg: |
@@ -8037,7 +8037,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-metadata-programs-52d12b73f9f6
+  name: nova-metadata-programs-1cc697eda885
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2

@@ -64,16 +64,16 @@ spec:
                   key: password
                   name: blazar-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://blazar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/blazar?charset=utf8mb4
+              value: mysql+pymysql://blazar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/blazar?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: blazar-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/blazar
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -95,7 +95,7 @@ spec:
               value: blazar.api.wsgi_app:init_app
             - name: OS_OSLO_MESSAGING_RABBIT__HEARTBEAT_IN_PTHREAD
               value: "true"
-          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2026.1-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -145,16 +145,20 @@ spec:
             - mountPath: /etc/blazar
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
             - mountPath: /var/lib/blazar
               name: state
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "1234"
@@ -162,6 +166,8 @@ spec:
               value: "11234"
             - name: REQUESTS
               value: "2"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -170,7 +176,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 1234; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 1234
@@ -180,7 +186,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -195,6 +201,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -242,16 +251,28 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: blazar-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: blazar-conf-2663d78b5cb5
+                  name: blazar-conf-2ee951123abc
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: blazar-api-programs-43dd5912529e
+                  name: blazar-api-programs-f467cba99339
         - emptyDir: {}
           name: state
 ---
@@ -305,16 +326,16 @@ spec:
                   key: password
                   name: blazar-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://blazar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/blazar?charset=utf8mb4
+              value: mysql+pymysql://blazar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/blazar?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: blazar-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/blazar
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -336,7 +357,7 @@ spec:
                   fieldPath: metadata.name
             - name: OS_DEFAULT__GRACEFUL_SHUTDOWN_TIMEOUT
               value: "660"
-          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2026.1-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -344,7 +365,7 @@ spec:
                 command:
                   - /var/lib/openstack/bin/python
                   - /programs/stop_disconnected.py
-                  - "5672"
+                  - "5671"
           livenessProbe:
             exec:
               command:
@@ -353,7 +374,7 @@ spec:
                 - /programs/connected.py
                 - alive
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 3
             periodSeconds: 60
             timeoutSeconds: 20
@@ -366,7 +387,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 2
             periodSeconds: 30
             timeoutSeconds: 10
@@ -390,7 +411,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 30
             periodSeconds: 10
             timeoutSeconds: 5
@@ -400,6 +421,12 @@ spec:
               name: tmp
             - mountPath: /etc/blazar
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -443,12 +470,20 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-conf-2663d78b5cb5
+                  name: blazar-conf-2ee951123abc
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: blazar-manager-programs-0535c4ef41cd
+                  name: blazar-manager-programs-5d490a2d0f94
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -494,7 +529,7 @@ spec:
     kind: Deployment
     name: blazar-api
 ---
-# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-db-sync-f8efe1d702a5
+# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-db-sync-dedff93d3170
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -506,7 +541,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-db-sync-f8efe1d702a5
+  name: blazar-db-sync-dedff93d3170
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -543,16 +578,16 @@ spec:
                   key: password
                   name: blazar-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://blazar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/blazar?charset=utf8mb4
+              value: mysql+pymysql://blazar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/blazar?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: blazar-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/blazar
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -563,7 +598,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: blazar-keystone
-          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -584,6 +621,12 @@ spec:
               name: tmp
             - mountPath: /etc/blazar
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/blazar
               name: state
@@ -620,16 +663,16 @@ spec:
                   key: password
                   name: blazar-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://blazar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/blazar?charset=utf8mb4
+              value: mysql+pymysql://blazar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/blazar?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: blazar-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/blazar
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -640,7 +683,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: blazar-keystone
-          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -661,6 +706,12 @@ spec:
               name: tmp
             - mountPath: /etc/blazar
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/blazar
               name: state
@@ -692,10 +743,18 @@ spec:
             sources:
               - configMap:
                   name: blazar-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-pool-36f6c42b76b2
+# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-pool-ae09c23dbd76
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -707,7 +766,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-pool-36f6c42b76b2
+  name: blazar-pool-ae09c23dbd76
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -743,9 +802,9 @@ spec:
                   key: password
                   name: blazar-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/blazar
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -756,7 +815,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: blazar-keystone
-          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: pool
           resources:
@@ -777,6 +838,12 @@ spec:
               name: tmp
             - mountPath: /etc/blazar
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -816,9 +883,9 @@ spec:
                   key: password
                   name: blazar-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/blazar
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -829,7 +896,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: blazar-keystone
-          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -850,6 +919,12 @@ spec:
               name: tmp
             - mountPath: /etc/blazar
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -887,9 +962,9 @@ spec:
                   key: password
                   name: blazar-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/blazar
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/blazar
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://blazar:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -900,7 +975,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: blazar-keystone
-          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: nova
           resources:
@@ -921,6 +998,12 @@ spec:
               name: tmp
             - mountPath: /etc/blazar
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -955,6 +1038,14 @@ spec:
             sources:
               - configMap:
                   name: blazar-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -963,7 +1054,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-register-0193f5dabff4
+# kubernetes:batch/v1:Job blazar-chart/Job/openstack/blazar-register-c049e454a7c3
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -975,7 +1066,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-register-0193f5dabff4
+  name: blazar-register-c049e454a7c3
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1004,7 +1095,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1015,7 +1106,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: blazar-keystone
-          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -1034,6 +1127,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1065,7 +1164,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1076,7 +1175,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: blazar-keystone
-          image: ghcr.io/rackerlabs/genestack-images/blazar:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/blazar:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1095,6 +1196,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1121,15 +1228,54 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: blazar-register-programs-c7f671201a49
+                  name: blazar-register-programs-3e179704e3bc
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-43dd5912529e
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-f467cba99339
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -1141,6 +1287,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -1164,6 +1311,8 @@ data:
 
             add_audit_filter(module.AuthProtocol)
 
+
+    advisories.load()
 
     if __name__ == "__main__":
         del sys.argv[0]
@@ -1229,11 +1378,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1242,15 +1396,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -1259,23 +1428,220 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1370,16 +1736,16 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-api-programs-43dd5912529e
+  name: blazar-api-programs-f467cba99339
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-conf-2663d78b5cb5
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-conf-2ee951123abc
 apiVersion: v1
 data:
   blazar.conf: |
     [DEFAULT]
     use_stderr = true
-    os_auth_protocol = http
+    os_auth_protocol = https
     os_auth_host = keystone-api.openstack.svc
     os_auth_port = 5000
     os_admin_username = blazar
@@ -1387,6 +1753,7 @@ data:
     os_admin_project_name = service
     os_admin_project_domain_name = service
     os_region_name = RegionOne
+    cafile = /etc/internal-tls/ca.crt
 
     [database]
     connection_recycle_time = 60
@@ -1399,6 +1766,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = blazar
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -1413,7 +1782,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = blazar
     user_domain_name = service
     project_name = service
@@ -1423,15 +1792,19 @@ data:
     interface = internal
     service_type = reservation
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
+
+    [api]
+    api_v2_controllers =
 
     [manager]
     plugins = physical.host.plugin,virtual.instance.plugin,virtual.floatingip.plugin
@@ -1444,7 +1817,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-conf-2663d78b5cb5
+  name: blazar-conf-2ee951123abc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-job-config
@@ -1453,7 +1826,7 @@ data:
   blazar.conf: |
     [DEFAULT]
     use_stderr = true
-    os_auth_protocol = http
+    os_auth_protocol = https
     os_auth_host = keystone-api.openstack.svc
     os_auth_port = 5000
     os_admin_username = blazar
@@ -1461,6 +1834,7 @@ data:
     os_admin_project_name = service
     os_admin_project_domain_name = service
     os_region_name = RegionOne
+    cafile = /etc/internal-tls/ca.crt
 
     [database]
     connection_recycle_time = 60
@@ -1473,6 +1847,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = blazar
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -1487,7 +1863,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = blazar
     user_domain_name = service
     project_name = service
@@ -1497,15 +1873,19 @@ data:
     interface = internal
     service_type = reservation
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
+
+    [api]
+    api_v2_controllers =
 
     [manager]
     plugins = physical.host.plugin,virtual.instance.plugin,virtual.floatingip.plugin
@@ -1520,16 +1900,18 @@ metadata:
   name: blazar-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-manager-programs-0535c4ef41cd
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-manager-programs-5d490a2d0f94
 apiVersion: v1
 data:
   blazar_manager.py: |
-    """Runs blazar-manager with two fixes.
+    """Runs blazar-manager with three fixes.
 
     On SIGTERM it exits at once. The lease then stays STARTING or TERMINATING, keeps its hosts, and cannot be deleted.
 
     Each reservation of floating IPs runs a query in a session that has ended, which keeps a database connection until Python
     collects garbage.
+
+    An update of a lease stores every field of the request, so a member could set its project_id or trust_id.
 
     Usage: blazar_manager.py PROGRAM ARGUMENT...
     """
@@ -1540,8 +1922,11 @@ data:
     import blazar.cmd.manager
     from blazar.db.sqlalchemy import api, facade_wrapper
 
+    WRITABLE_FIELDS = {"name", "start_date", "end_date", "before_end_date", "reservations"}
+
     Manager = blazar.cmd.manager.manager_service.ManagerService
     stop = Manager.stop
+    update_lease = Manager.update_lease
     find_floating_ips = api.fip_get_all_by_queries
 
 
@@ -1550,12 +1935,18 @@ data:
         stop(manager)
 
 
+    def update_writable_fields(manager: Manager, lease_id: str, values: dict) -> dict:
+        writable = {field: value for field, value in values.items() if field in WRITABLE_FIELDS}
+        return update_lease(manager, lease_id=lease_id, values=writable)
+
+
     def find_in_session(queries: list[str]) -> list:
         with facade_wrapper.session_for_read():
             return find_floating_ips(queries)
 
 
     Manager.stop = stop_when_idle
+    Manager.update_lease = update_writable_fields
     api.fip_get_all_by_queries = find_in_session
 
     if __name__ == "__main__":
@@ -1725,7 +2116,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-manager-programs-0535c4ef41cd
+  name: blazar-manager-programs-5d490a2d0f94
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-pool-programs-906465e31596
@@ -1804,7 +2195,7 @@ metadata:
   name: blazar-pool-programs-906465e31596
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-register-programs-c7f671201a49
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-register-programs-3e179704e3bc
 apiVersion: v1
 data:
   administrator.py: |
@@ -2090,8 +2481,8 @@ data:
           "name": "blazar",
           "endpoints": {
             "public": "https://reservation.cloud.example.org/v1",
-            "internal": "http://blazar-api.openstack.svc:1234/v1",
-            "admin": "http://blazar-api.openstack.svc:1234/v1"
+            "internal": "https://blazar-api.openstack.svc:1234/v1",
+            "admin": "https://blazar-api.openstack.svc:1234/v1"
           }
         }
       ]
@@ -2105,7 +2496,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-register-programs-c7f671201a49
+  name: blazar-register-programs-3e179704e3bc
   namespace: openstack
 ---
 # kubernetes:core/v1:Service blazar-chart/Service/openstack/blazar-api
@@ -2188,6 +2579,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:

@@ -46,7 +46,7 @@ spec:
                   key: password
                   name: ceilometer-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://ceilometer:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://ceilometer:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_SERVICE_CREDENTIALS__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -61,7 +61,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: spec.nodeName
-          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2025.1-latest
+          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2026.1-latest
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -110,6 +110,12 @@ spec:
             - mountPath: /etc/ceilometer
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /run/libvirt
               name: libvirt
               readOnly: true
@@ -141,13 +147,21 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-conf-227c4d1ff17f
+                  name: ceilometer-conf-01b5ae6d0c1e
               - configMap:
                   name: ceilometer-polling-yaml-592d3de2a2ec
               - configMap:
                   name: ceilometer-pipeline-yaml-fddd27963942
               - configMap:
                   name: ceilometer-event-pipeline-yaml-2ce0a76128d6
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - hostPath:
             path: /run/libvirt
             type: DirectoryOrCreate
@@ -220,7 +234,7 @@ spec:
                   key: password
                   name: ceilometer-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://ceilometer:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://ceilometer:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_SERVICE_CREDENTIALS__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -231,7 +245,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ceilometer-telemetry
-          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2025.1-latest
+          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2026.1-latest
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -279,6 +293,12 @@ spec:
               name: tmp
             - mountPath: /etc/ceilometer
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -335,13 +355,21 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-conf-227c4d1ff17f
+                  name: ceilometer-conf-01b5ae6d0c1e
               - configMap:
                   name: ceilometer-polling-yaml-592d3de2a2ec
               - configMap:
                   name: ceilometer-pipeline-yaml-fddd27963942
               - configMap:
                   name: ceilometer-event-pipeline-yaml-2ce0a76128d6
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -401,7 +429,7 @@ spec:
                   key: password
                   name: ceilometer-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://ceilometer:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://ceilometer:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_SERVICE_CREDENTIALS__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -412,7 +440,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ceilometer-telemetry
-          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2025.1-latest
+          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2026.1-latest
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -422,7 +450,7 @@ spec:
                 - /programs/connected.py
                 - alive
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 3
             periodSeconds: 60
             timeoutSeconds: 20
@@ -435,7 +463,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 2
             periodSeconds: 30
             timeoutSeconds: 10
@@ -459,7 +487,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 30
             periodSeconds: 10
             timeoutSeconds: 5
@@ -469,6 +497,12 @@ spec:
               name: tmp
             - mountPath: /etc/ceilometer
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -525,13 +559,21 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ceilometer-conf-227c4d1ff17f
+                  name: ceilometer-conf-01b5ae6d0c1e
               - configMap:
                   name: ceilometer-polling-yaml-592d3de2a2ec
               - configMap:
                   name: ceilometer-pipeline-yaml-fddd27963942
               - configMap:
                   name: ceilometer-event-pipeline-yaml-2ce0a76128d6
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -580,7 +622,7 @@ spec:
     kind: Deployment
     name: ceilometer-notification
 ---
-# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-register-94e710b84cf4
+# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-register-ccea9afdb6af
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -592,7 +634,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-register-94e710b84cf4
+  name: ceilometer-register-ccea9afdb6af
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -621,7 +663,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -632,7 +674,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ceilometer-keystone
-          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -651,6 +695,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -682,7 +732,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -693,7 +743,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ceilometer-keystone
-          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -712,6 +764,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -738,13 +796,21 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
                   name: ceilometer-register-programs-98aa9144bb4f
 ---
-# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-resources-75e6a1d67ec8
+# kubernetes:batch/v1:Job ceilometer-chart/Job/openstack/ceilometer-resources-68f9d8888613
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -756,7 +822,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-resources-75e6a1d67ec8
+  name: ceilometer-resources-68f9d8888613
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -792,7 +858,7 @@ spec:
                   key: password
                   name: ceilometer-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://ceilometer:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://ceilometer:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_SERVICE_CREDENTIALS__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -803,7 +869,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ceilometer-telemetry
-          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: resources
           resources:
@@ -824,6 +892,12 @@ spec:
               name: tmp
             - mountPath: /etc/ceilometer
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -863,7 +937,7 @@ spec:
                   key: password
                   name: ceilometer-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://ceilometer:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://ceilometer:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_SERVICE_CREDENTIALS__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -874,7 +948,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ceilometer-telemetry
-          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -895,6 +971,12 @@ spec:
               name: tmp
             - mountPath: /etc/ceilometer
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -932,7 +1014,7 @@ spec:
                   key: password
                   name: ceilometer-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://ceilometer:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://ceilometer:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_SERVICE_CREDENTIALS__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -943,7 +1025,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ceilometer-telemetry
-          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/ceilometer:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: gnocchi
           resources:
@@ -964,6 +1048,12 @@ spec:
               name: tmp
             - mountPath: /etc/ceilometer
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -1004,6 +1094,14 @@ spec:
                   name: ceilometer-pipeline-yaml-fddd27963942
               - configMap:
                   name: ceilometer-event-pipeline-yaml-2ce0a76128d6
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -1140,7 +1238,7 @@ metadata:
   name: ceilometer-central-programs-da644b2b5f5f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-conf-227c4d1ff17f
+# kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-conf-01b5ae6d0c1e
 apiVersion: v1
 data:
   ceilometer.conf: |
@@ -1153,6 +1251,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = ceilometer
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -1170,13 +1270,14 @@ data:
 
     [service_credentials]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = ceilometer
     user_domain_name = service
     project_name = service
     project_domain_name = service
     region_name = RegionOne
     interface = internal
+    cafile = /etc/internal-tls/ca.crt
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1186,7 +1287,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ceilometer
     app.kubernetes.io/part-of: genestack
-  name: ceilometer-conf-227c4d1ff17f
+  name: ceilometer-conf-01b5ae6d0c1e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ceilometer-chart/ConfigMap/openstack/ceilometer-event-pipeline-yaml-2ce0a76128d6
@@ -1228,6 +1329,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = ceilometer
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -1245,13 +1348,14 @@ data:
 
     [service_credentials]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = ceilometer
     user_domain_name = service
     project_name = service
     project_domain_name = service
     region_name = RegionOne
     interface = internal
+    cafile = /etc/internal-tls/ca.crt
 kind: ConfigMap
 metadata:
   labels:
@@ -1913,6 +2017,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:

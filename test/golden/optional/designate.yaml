@@ -55,7 +55,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
-            - --set=application=designate.api.wsgi:init_application
+            - --set=application=designate_api:init_application
           env:
             - name: QUEUE_PASSWORD
               valueFrom:
@@ -63,9 +63,9 @@ spec:
                   key: password
                   name: designate-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/designate
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -76,9 +76,11 @@ spec:
                 secretKeyRef:
                   key: password
                   name: designate-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
             - name: OS_DESIGNATE_CONFIG_DIR
               value: /var/lib/designate
-          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/designate:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -130,16 +132,20 @@ spec:
             - mountPath: /etc/designate
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
             - mountPath: /var/lib/designate
               name: state
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "9001"
@@ -147,6 +153,8 @@ spec:
               value: "19001"
             - name: REQUESTS
               value: "4"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -155,7 +163,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 9001; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 9001
@@ -165,7 +173,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -180,6 +188,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       initContainers:
@@ -196,9 +207,9 @@ spec:
                   key: password
                   name: designate-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/designate
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -209,9 +220,11 @@ spec:
                 secretKeyRef:
                   key: password
                   name: designate-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
             - name: OS_DESIGNATE_CONFIG_DIR
               value: /var/lib/designate
-          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/designate:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: pipelines
           resources:
@@ -232,6 +245,12 @@ spec:
               name: tmp
             - mountPath: /etc/designate
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -283,16 +302,30 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: designate-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: designate-conf-88bcacc2f804
+                  name: designate-conf-119b2d2ba499
+              - configMap:
+                  name: designate-policy-yaml-1e787e14ff3a
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: designate-api-programs-0ad1174fd44d
+                  name: designate-api-programs-1fd7af7478f7
         - emptyDir: {}
           name: state
 ---
@@ -347,16 +380,16 @@ spec:
                   key: password
                   name: designate-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: designate-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/designate
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -373,7 +406,7 @@ spec:
               value: "4"
             - name: OS_DATABASE__POOL_TIMEOUT
               value: "300"
-          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/designate:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -422,6 +455,12 @@ spec:
               name: tmp
             - mountPath: /etc/designate
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/designate
               name: state
@@ -478,7 +517,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-88bcacc2f804
+                  name: designate-conf-119b2d2ba499
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
@@ -529,16 +576,16 @@ spec:
                   key: password
                   name: designate-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: designate-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/designate
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -549,6 +596,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: designate-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
             - name: OS_DATABASE__MAX_POOL_SIZE
               value: "2"
             - name: OS_DATABASE__MAX_OVERFLOW
@@ -556,8 +605,8 @@ spec:
             - name: OS_DATABASE__POOL_TIMEOUT
               value: "300"
             - name: OS_COORDINATION__BACKEND_URL
-              value: mysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate
-          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+              value: mysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+          image: quay.io/airshipit/designate:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -567,7 +616,7 @@ spec:
                 - /programs/connected.py
                 - alive
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 3
             periodSeconds: 60
             timeoutSeconds: 20
@@ -580,7 +629,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 2
             periodSeconds: 30
             timeoutSeconds: 10
@@ -604,7 +653,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 30
             periodSeconds: 10
             timeoutSeconds: 5
@@ -614,6 +663,12 @@ spec:
               name: tmp
             - mountPath: /etc/designate
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -657,7 +712,17 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-88bcacc2f804
+                  name: designate-conf-119b2d2ba499
+              - configMap:
+                  name: designate-policy-yaml-1e787e14ff3a
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -757,6 +822,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -798,6 +869,14 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -863,16 +942,16 @@ spec:
                   key: password
                   name: designate-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: designate-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/designate
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -889,7 +968,7 @@ spec:
               value: "4"
             - name: OS_DATABASE__POOL_TIMEOUT
               value: "300"
-          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/designate:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -899,7 +978,7 @@ spec:
                 - /programs/connected.py
                 - alive
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 3
             periodSeconds: 60
             timeoutSeconds: 20
@@ -912,7 +991,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 2
             periodSeconds: 30
             timeoutSeconds: 10
@@ -936,7 +1015,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 30
             periodSeconds: 10
             timeoutSeconds: 5
@@ -946,6 +1025,12 @@ spec:
               name: tmp
             - mountPath: /etc/designate
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -989,7 +1074,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-88bcacc2f804
+                  name: designate-conf-119b2d2ba499
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -1047,16 +1140,16 @@ spec:
                   key: password
                   name: designate-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: designate-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/designate
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1073,7 +1166,7 @@ spec:
               value: "4"
             - name: OS_DATABASE__POOL_TIMEOUT
               value: "300"
-          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/designate:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -1083,7 +1176,7 @@ spec:
                 - /programs/connected.py
                 - alive
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 3
             periodSeconds: 60
             timeoutSeconds: 20
@@ -1096,7 +1189,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 2
             periodSeconds: 30
             timeoutSeconds: 10
@@ -1120,7 +1213,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 30
             periodSeconds: 10
             timeoutSeconds: 5
@@ -1130,6 +1223,12 @@ spec:
               name: tmp
             - mountPath: /etc/designate
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -1173,9 +1272,17 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-88bcacc2f804
+                  name: designate-conf-119b2d2ba499
               - configMap:
                   name: designate-pool-json-e746d719f7ea
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -1226,7 +1333,7 @@ spec:
     kind: Deployment
     name: designate-api
 ---
-# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-db-sync-c42917edae6c
+# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-db-sync-cd7187a90b97
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1238,7 +1345,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-db-sync-c42917edae6c
+  name: designate-db-sync-cd7187a90b97
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1274,16 +1381,16 @@ spec:
                   key: password
                   name: designate-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: designate-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/designate
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1294,7 +1401,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: designate-keystone
-          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/designate:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -1315,6 +1424,12 @@ spec:
               name: tmp
             - mountPath: /etc/designate
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -1354,16 +1469,16 @@ spec:
                   key: password
                   name: designate-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: designate-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/designate
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/designate
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1374,7 +1489,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: designate-keystone
-          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/designate:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1395,6 +1512,12 @@ spec:
               name: tmp
             - mountPath: /etc/designate
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -1431,6 +1554,14 @@ spec:
                   name: designate-job-config
               - configMap:
                   name: designate-pool-json-e746d719f7ea
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -1439,7 +1570,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-register-ad9daff06551
+# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-register-534c8646ad10
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1451,7 +1582,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-register-ad9daff06551
+  name: designate-register-534c8646ad10
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1480,7 +1611,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1491,7 +1622,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: designate-keystone
-          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/designate:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -1510,6 +1643,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1541,7 +1680,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1552,7 +1691,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: designate-keystone
-          image: quay.io/airshipit/designate:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/designate:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1571,6 +1712,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1597,15 +1744,296 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: designate-register-programs-8b94b8d87b8c
+                  name: designate-register-programs-b099dd9204c2
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-0ad1174fd44d
+# kubernetes:batch/v1:Job designate-chart/Job/openstack/designate-upgrade-check-704f82cef3e1
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-upgrade-check-704f82cef3e1
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-designate-database: [unknown]
+        genestack.io/secret-designate-keystone: [unknown]
+        genestack.io/secret-designate-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: upgrade-check
+        app.kubernetes.io/instance: designate
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: designate
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/upgrade_check.py
+            - "2026.1"
+            - quay.io/airshipit/designate:2026.1-ubuntu_noble
+            - designate-api
+            - /var/lib/openstack/bin/designate-status
+            - upgrade
+            - check
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/designate
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/designate:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: upgrade-check
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/designate
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/designate
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://designate:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/designate?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/designate
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://designate:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: designate-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/designate:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/designate
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/designate
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: designate-upgrade-check
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: designate-job-config
+              - configMap:
+                  name: designate-pool-json-e746d719f7ea
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: designate-upgrade-check-programs-1647df25b1d1
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-1fd7af7478f7
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -1617,6 +2045,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -1641,9 +2070,33 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
+  designate_api.py: |
+    """Designate's API for uWSGI. By itself it checks no policy when a user sets or removes the PTR record of a floating IP."""
+
+    from typing import Any
+
+    from designate import policy
+    from designate.api.wsgi import init_application
+    from designate.central.rpcapi import CentralAPI
+    from designate.context import DesignateContext
+
+    __all__ = ["init_application"]
+
+    update_floatingip = CentralAPI.update_floatingip
+
+
+    def update_floatingip_if_allowed(self: CentralAPI, context: DesignateContext, *args: Any, **options: Any) -> Any:
+        """designate-central finds only the floating IPs of the token's project."""
+        policy.check("default", context, {"project_id": context.project_id, "tenant_id": context.project_id})
+        return update_floatingip(self, context, *args, **options)
+
+
+    CentralAPI.update_floatingip = update_floatingip_if_allowed
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -1657,11 +2110,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1670,15 +2128,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -1687,23 +2160,220 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1798,10 +2468,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-api-programs-0ad1174fd44d
+  name: designate-api-programs-1fd7af7478f7
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-conf-88bcacc2f804
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-conf-119b2d2ba499
 apiVersion: v1
 data:
   designate.conf: |
@@ -1819,6 +2489,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = designate
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -1833,7 +2505,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = designate
     user_domain_name = service
     project_name = service
@@ -1843,18 +2515,26 @@ data:
     interface = internal
     service_type = dns
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
 
     [network_api:neutron]
     endpoint_type = internalURL
+    ca_certificates_file = /etc/internal-tls/ca.crt
+
+    [keystone]
+    cafile = /etc/internal-tls/ca.crt
+
+    [oslo_policy]
+    enforce_new_defaults = true
 
     [service:api]
     api_base_uri = https://dns.cloud.example.org
@@ -1883,7 +2563,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-conf-88bcacc2f804
+  name: designate-conf-119b2d2ba499
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-connected-py-3b29902a4fbc
@@ -2097,6 +2777,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = designate
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -2111,7 +2793,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = designate
     user_domain_name = service
     project_name = service
@@ -2121,18 +2803,26 @@ data:
     interface = internal
     service_type = dns
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
 
     [network_api:neutron]
     endpoint_type = internalURL
+    ca_certificates_file = /etc/internal-tls/ca.crt
+
+    [keystone]
+    cafile = /etc/internal-tls/ca.crt
+
+    [oslo_policy]
+    enforce_new_defaults = true
 
     [service:api]
     api_base_uri = https://dns.cloud.example.org
@@ -2214,6 +2904,24 @@ metadata:
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
   name: designate-name-server-sh-2db2536d055e
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-policy-yaml-1e787e14ff3a
+apiVersion: v1
+data:
+  policy.yaml: |
+    create_recordset: not 'CATALOG':%(zone_type)s and (role:admin or (role:member and not 'SECONDARY':%(zone_type)s and (project_id:%(project_id)s or project_id:%(tenant_id)s or 'True':%(zone_shared)s)))
+    create_zone_transfer_accept: role:admin or (role:member and (project_id:%(target_project_id)s or project_id:%(target_tenant_id)s or None:%(target_project_id)s or None:%(target_tenant_id)s))
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-policy-yaml-1e787e14ff3a
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-pool-json-e746d719f7ea
@@ -2388,7 +3096,7 @@ metadata:
   name: designate-producer-programs-b0d7df6cf21d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-register-programs-8b94b8d87b8c
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-register-programs-b099dd9204c2
 apiVersion: v1
 data:
   administrator.py: |
@@ -2676,8 +3384,8 @@ data:
           "name": "designate",
           "endpoints": {
             "public": "https://dns.cloud.example.org",
-            "internal": "http://designate-api.openstack.svc:9001",
-            "admin": "http://designate-api.openstack.svc:9001"
+            "internal": "https://designate-api.openstack.svc:9001",
+            "admin": "https://designate-api.openstack.svc:9001"
           }
         }
       ]
@@ -2691,7 +3399,136 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-register-programs-8b94b8d87b8c
+  name: designate-register-programs-b099dd9204c2
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-upgrade-check-programs-1647df25b1d1
+apiVersion: v1
+data:
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  upgrade_check.py: |
+    """Asks a new release whether the cloud is ready for it, before anything is migrated.
+
+    upgrade_check.py RELEASE IMAGE DEPLOYMENT COMMAND...      DEPLOYMENT: the service's API, which says what runs
+
+    OBSOLETE_CHECK may name a check whose failure is ignored.
+    """
+
+    import os
+    import re
+    import subprocess
+    import sys
+    import urllib.error
+
+    import kubernetes_api
+
+    # Exit statuses of oslo.upgradecheck. Above them, a check could not be made.
+    WARNING = 1
+    FAILURE = 2
+
+
+    def running_image(deployment: str) -> str | None:
+        path = f"/apis/apps/v1/namespaces/{kubernetes_api.read('namespace')}/deployments/{deployment}"
+        try:
+            return kubernetes_api.call(path)["spec"]["template"]["spec"]["containers"][0]["image"]
+        except urllib.error.HTTPError as error:
+            if error.code == 404:
+                return None
+            raise
+
+
+    def is_upgrade(running: str | None, release: str, image: str) -> bool:
+        """Checks must not stand in the way of an installation, a changed option or a rollback."""
+        if running is None or running == image:
+            return False
+        named = re.search(r":(20\d\d\.[12])(?!\d)", running)
+        return named is None or named[1] < release
+
+
+    def passes(command: tuple[str, ...]) -> bool:
+        result = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+        print(result.stdout, end="", flush=True)
+        failed = re.findall(r"Check: (.*?) *\|\n\| Result: Failure", result.stdout)
+        if result.returncode == FAILURE and failed == [os.environ.get("OBSOLETE_CHECK")]:
+            print(f"The check {failed[0]} is obsolete, and is ignored.")
+            return True
+        # A program that cannot start has that status as well.
+        return result.returncode == 0 or (result.returncode == WARNING and "Result: Warning" in result.stdout)
+
+
+    def main(release: str, image: str, deployment: str, *command: str) -> None:
+        if not is_upgrade(running_image(deployment), release, image):
+            print("This is not an upgrade: nothing to check.")
+        elif not passes(command):
+            sys.exit(f"The cloud is not ready for {release}, and nothing was migrated; fix: resolve the failed checks above")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-upgrade-check-programs-1647df25b1d1
   namespace: openstack
 ---
 # kubernetes:core/v1:Service designate-chart/Service/openstack/designate-api
@@ -2886,6 +3723,20 @@ metadata:
   name: designate
   namespace: openstack
 ---
+# kubernetes:core/v1:ServiceAccount designate-chart/ServiceAccount/openstack/designate-upgrade-check
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-upgrade-check
+  namespace: openstack
+---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy designate-chart/NetworkPolicy/openstack/designate
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -2927,6 +3778,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:
@@ -3084,6 +3949,33 @@ spec:
   policyTypes:
     - Ingress
 ---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy designate-chart/NetworkPolicy/openstack/designate-upgrade-check-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-upgrade-check-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: upgrade-check
+      app.kubernetes.io/instance: designate
+      app.kubernetes.io/name: designate
+  policyTypes:
+    - Egress
+---
 # kubernetes:policy/v1:PodDisruptionBudget designate-chart/PodDisruptionBudget/openstack/designate-api
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -3139,7 +4031,7 @@ metadata:
   name: designate-jobs
   namespace: openstack
 spec:
-  minAvailable: 2
+  minAvailable: 3
   selector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -3147,6 +4039,7 @@ spec:
         values:
           - db-sync
           - register
+          - upgrade-check
     matchLabels:
       app.kubernetes.io/instance: designate
       app.kubernetes.io/name: designate
@@ -3234,6 +4127,49 @@ spec:
       app.kubernetes.io/instance: designate
       app.kubernetes.io/name: designate
   unhealthyPodEvictionPolicy: AlwaysAllow
+---
+# kubernetes:rbac.authorization.k8s.io/v1:Role designate-chart/Role/openstack/designate-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-upgrade-check
+  namespace: openstack
+rules:
+  - apiGroups:
+      - apps
+    resourceNames:
+      - designate-api
+    resources:
+      - deployments
+    verbs:
+      - get
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding designate-chart/RoleBinding/openstack/designate-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: designate
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: designate
+    app.kubernetes.io/part-of: genestack
+  name: designate-upgrade-check
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: designate-upgrade-check
+subjects:
+  - kind: ServiceAccount
+    name: designate-upgrade-check
+    namespace: openstack
 ---
 # kubernetes:core/v1:Secret database-designate-secret
 apiVersion: v1

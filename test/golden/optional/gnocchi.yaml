@@ -55,7 +55,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
-            - --set=application=gnocchi.rest.wsgi:application=
+            - --set=application=gnocchi_api:application=
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -63,7 +63,7 @@ spec:
                   key: password
                   name: gnocchi-database
             - name: OS_INDEXER__URL
-              value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4
+              value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -74,8 +74,10 @@ spec:
                 secretKeyRef:
                   key: password
                   name: gnocchi-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
             - name: OS_DEFAULT__COORDINATION_URL
-              value: mysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi
+              value: mysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
           image: ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -128,16 +130,20 @@ spec:
             - mountPath: /etc/gnocchi
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /var/lib/gnocchi
               name: measures
             - mountPath: /programs
               name: programs
               readOnly: true
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "8041"
@@ -145,6 +151,8 @@ spec:
               value: "18041"
             - name: REQUESTS
               value: "2"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -153,7 +161,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 8041; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 8041
@@ -163,7 +171,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -178,6 +186,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -225,11 +236,25 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: gnocchi-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: gnocchi-conf-fef831ee1890
+                  name: gnocchi-conf-4f9cb994dc62
+              - configMap:
+                  name: gnocchi-policy-yaml-b2665e49607c
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: measures
           persistentVolumeClaim:
             claimName: gnocchi-measures
@@ -237,7 +262,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-api-programs-0ad1174fd44d
+                  name: gnocchi-api-programs-0b1c9ed47f66
 ---
 # kubernetes:apps/v1:Deployment gnocchi-chart/Deployment/openstack/gnocchi-metricd
 apiVersion: apps/v1
@@ -288,7 +313,7 @@ spec:
                   key: password
                   name: gnocchi-database
             - name: OS_INDEXER__URL
-              value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4
+              value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -300,7 +325,7 @@ spec:
                   key: password
                   name: gnocchi-keystone
             - name: OS_DEFAULT__COORDINATION_URL
-              value: mysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi
+              value: mysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
           image: ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -359,6 +384,12 @@ spec:
             - mountPath: /etc/gnocchi
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /var/lib/gnocchi
               name: measures
             - mountPath: /programs
@@ -414,7 +445,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-conf-fef831ee1890
+                  name: gnocchi-conf-4f9cb994dc62
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: measures
           persistentVolumeClaim:
             claimName: gnocchi-measures
@@ -550,7 +589,7 @@ spec:
                       key: password
                       name: gnocchi-database
                 - name: OS_INDEXER__URL
-                  value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4
+                  value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -561,6 +600,8 @@ spec:
                     secretKeyRef:
                       key: password
                       name: gnocchi-keystone
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
               image: ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest
               imagePullPolicy: IfNotPresent
               name: db-purge
@@ -582,6 +623,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/gnocchi
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /programs
                   name: programs
@@ -621,7 +668,7 @@ spec:
                       key: password
                       name: gnocchi-database
                 - name: OS_INDEXER__URL
-                  value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4
+                  value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -632,6 +679,8 @@ spec:
                     secretKeyRef:
                       key: password
                       name: gnocchi-keystone
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
               image: ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest
               imagePullPolicy: IfNotPresent
               name: await-connections
@@ -653,6 +702,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/gnocchi
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /programs
                   name: programs
@@ -685,7 +740,15 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: gnocchi-conf-fef831ee1890
+                      name: gnocchi-conf-4f9cb994dc62
+            - name: database-tls
+              secret:
+                defaultMode: 288
+                secretName: database-ca-bundle
+            - name: internal-tls
+              secret:
+                defaultMode: 288
+                secretName: internal-client
             - name: programs
               projected:
                 sources:
@@ -698,7 +761,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-db-sync-a05304f30a27
+# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-db-sync-2f975e7189fd
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -710,7 +773,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-db-sync-a05304f30a27
+  name: gnocchi-db-sync-2f975e7189fd
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -746,7 +809,7 @@ spec:
                   key: password
                   name: gnocchi-database
             - name: OS_INDEXER__URL
-              value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4
+              value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -757,6 +820,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: gnocchi-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
           image: ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest
           imagePullPolicy: IfNotPresent
           name: db-sync
@@ -778,6 +843,12 @@ spec:
               name: tmp
             - mountPath: /etc/gnocchi
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/gnocchi
               name: state
@@ -814,7 +885,7 @@ spec:
                   key: password
                   name: gnocchi-database
             - name: OS_INDEXER__URL
-              value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4
+              value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -825,6 +896,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: gnocchi-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
           image: ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
@@ -846,6 +919,12 @@ spec:
               name: tmp
             - mountPath: /etc/gnocchi
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/gnocchi
               name: state
@@ -877,10 +956,18 @@ spec:
             sources:
               - configMap:
                   name: gnocchi-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-register-590c883ce119
+# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-register-bccdf109174a
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -892,7 +979,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-register-590c883ce119
+  name: gnocchi-register-bccdf109174a
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -921,7 +1008,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -932,6 +1019,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: gnocchi-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
           image: ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest
           imagePullPolicy: IfNotPresent
           name: register
@@ -951,6 +1040,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -982,7 +1077,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -993,6 +1088,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: gnocchi-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
           image: ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
@@ -1012,6 +1109,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1038,13 +1141,21 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: gnocchi-register-programs-46bd0afbe01a
+                  name: gnocchi-register-programs-e8f5ef5f4237
 ---
-# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-store-upgrade-5e3a7ab41030
+# kubernetes:batch/v1:Job gnocchi-chart/Job/openstack/gnocchi-store-upgrade-70521c19f17e
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1056,7 +1167,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-store-upgrade-5e3a7ab41030
+  name: gnocchi-store-upgrade-70521c19f17e
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1092,7 +1203,7 @@ spec:
                   key: password
                   name: gnocchi-database
             - name: OS_INDEXER__URL
-              value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4
+              value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1104,7 +1215,9 @@ spec:
                   key: password
                   name: gnocchi-keystone
             - name: OS_DEFAULT__COORDINATION_URL
-              value: mysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi
+              value: mysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
           image: ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest
           imagePullPolicy: IfNotPresent
           name: store-upgrade
@@ -1126,6 +1239,12 @@ spec:
               name: tmp
             - mountPath: /etc/gnocchi
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/gnocchi
               name: measures
@@ -1162,7 +1281,7 @@ spec:
                   key: password
                   name: gnocchi-database
             - name: OS_INDEXER__URL
-              value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4
+              value: mysql+pymysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1174,7 +1293,9 @@ spec:
                   key: password
                   name: gnocchi-keystone
             - name: OS_DEFAULT__COORDINATION_URL
-              value: mysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi
+              value: mysql://gnocchi:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/gnocchi?ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
           image: ghcr.io/rackerlabs/genestack-images/gnocchi:4.7-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
@@ -1196,6 +1317,12 @@ spec:
               name: tmp
             - mountPath: /etc/gnocchi
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/gnocchi
               name: measures
@@ -1227,13 +1354,52 @@ spec:
             sources:
               - configMap:
                   name: gnocchi-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: measures
           persistentVolumeClaim:
             claimName: gnocchi-measures
 ---
-# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-api-programs-0ad1174fd44d
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-api-programs-0b1c9ed47f66
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -1245,6 +1411,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -1269,9 +1436,50 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
+  gnocchi_api.py: |
+    """Gnocchi's API for uWSGI. By itself it lets users write measures that CloudKitty bills to another project.
+
+    It accepts any project_id for a resource, and a batch with create_metrics adds metrics to any resource.
+    """
+
+    from collections.abc import Callable
+    from typing import Any
+
+    import pecan
+    from gnocchi.indexer.sqlalchemy import SQLAlchemyIndexer
+    from gnocchi.rest.api import enforce
+    from gnocchi.rest.wsgi import application
+
+    __all__ = ["application"]
+
+    create_metric = SQLAlchemyIndexer.create_metric
+
+
+    def create_metric_if_allowed(self: SQLAlchemyIndexer, *args: Any, resource_id: Any = None, **fields: Any) -> Any:
+        resource = self.get_resource("generic", resource_id) if resource_id else None
+        if resource:
+            enforce("update resource", resource)
+        return create_metric(self, *args, resource_id=resource_id, **fields)
+
+
+    def checking_project(write: Callable) -> Callable:
+        def write_if_allowed(*args: Any, **fields: Any) -> Any:
+            if fields.get("project_id") not in (None, pecan.request.headers.get("X-Project-Id")):
+                # Without a target, only those pass who may update every resource.
+                enforce("update resource", {})
+            return write(*args, **fields)
+
+        return write_if_allowed
+
+
+    SQLAlchemyIndexer.create_metric = create_metric_if_allowed
+    SQLAlchemyIndexer.create_resource = checking_project(SQLAlchemyIndexer.create_resource)
+    SQLAlchemyIndexer.update_resource = checking_project(SQLAlchemyIndexer.update_resource)
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -1285,11 +1493,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1298,15 +1511,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -1315,23 +1543,220 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1426,10 +1851,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-api-programs-0ad1174fd44d
+  name: gnocchi-api-programs-0b1c9ed47f66
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-conf-fef831ee1890
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-conf-4f9cb994dc62
 apiVersion: v1
 data:
   gnocchi.conf: |
@@ -1444,7 +1869,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = gnocchi
     user_domain_name = service
     project_name = service
@@ -1454,12 +1879,13 @@ data:
     interface = internal
     service_type = metric
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
@@ -1483,7 +1909,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-conf-fef831ee1890
+  name: gnocchi-conf-4f9cb994dc62
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-connected-py-3b29902a4fbc
@@ -1591,7 +2017,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = gnocchi
     user_domain_name = service
     project_name = service
@@ -1601,12 +2027,13 @@ data:
     interface = internal
     service_type = metric
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
@@ -1630,6 +2057,29 @@ metadata:
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
   name: gnocchi-job-config
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-policy-yaml-b2665e49607c
+apiVersion: v1
+data:
+  policy.yaml: |
+    create metric: role:member or role:service
+    create resource: role:member or role:service
+    post measures: rule:admin_or_service or (role:member and rule:admin_or_creator)
+    update resource: rule:admin_or_service or (role:member and rule:admin_or_creator)
+    delete metric: role:member and rule:admin_or_creator
+    delete resource: role:member and rule:admin_or_creator
+    delete resources: role:member and rule:admin_or_creator
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: gnocchi
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: gnocchi
+    app.kubernetes.io/part-of: genestack
+  name: gnocchi-policy-yaml-b2665e49607c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-purge-py-15712a44b238
@@ -1672,7 +2122,7 @@ metadata:
   name: gnocchi-purge-py-15712a44b238
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-register-programs-46bd0afbe01a
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-register-programs-e8f5ef5f4237
 apiVersion: v1
 data:
   administrator.py: |
@@ -1960,8 +2410,8 @@ data:
           "name": "gnocchi",
           "endpoints": {
             "public": "https://metric.cloud.example.org",
-            "internal": "http://gnocchi-api.openstack.svc:8041",
-            "admin": "http://gnocchi-api.openstack.svc:8041"
+            "internal": "https://gnocchi-api.openstack.svc:8041",
+            "admin": "https://gnocchi-api.openstack.svc:8041"
           }
         }
       ]
@@ -1975,7 +2425,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-register-programs-46bd0afbe01a
+  name: gnocchi-register-programs-e8f5ef5f4237
   namespace: openstack
 ---
 # kubernetes:core/v1:PersistentVolumeClaim gnocchi-chart/PersistentVolumeClaim/openstack/gnocchi-measures
@@ -2066,6 +2516,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:

@@ -56,7 +56,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
-            - --set=application=ironic_api:application=
+            - --set=application=ironic.wsgi:application=
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -64,16 +64,16 @@ spec:
                   key: password
                   name: ironic-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4
+              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: ironic-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ironic
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ironic
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -109,9 +109,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ironic-keystone
-            - name: PYTHONPATH
-              value: /programs
-          image: quay.io/airshipit/ironic:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/ironic:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -163,16 +161,20 @@ spec:
             - mountPath: /etc/ironic
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
             - mountPath: /var/lib/ironic
               name: state
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "6385"
@@ -180,6 +182,8 @@ spec:
               value: "16385"
             - name: REQUESTS
               value: "2"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -188,7 +192,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 6385; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 6385
@@ -198,7 +202,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -213,6 +217,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -260,16 +267,28 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: ironic-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: ironic-conf-daefa0fc54fc
+                  name: ironic-conf-6cb35b5a0475
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: ironic-api-programs-c047dc3d0551
+                  name: ironic-api-programs-4f552c4b8f10
         - emptyDir: {}
           name: state
 ---
@@ -321,8 +340,7 @@ spec:
       automountServiceAccountToken: false
       containers:
         - command:
-            - /var/lib/openstack/bin/python
-            - /programs/ironic_conductor.py
+            - /var/lib/openstack/bin/ironic-conductor
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -330,16 +348,16 @@ spec:
                   key: password
                   name: ironic-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4
+              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: ironic-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ironic
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ironic
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -393,7 +411,7 @@ spec:
               value: $(HOST_IP)
             - name: OS_DEPLOY__HTTP_URL
               value: http://$(HOST_IP):8089
-          image: quay.io/airshipit/ironic:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/ironic:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -403,7 +421,7 @@ spec:
                 - /programs/connected.py
                 - alive
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 3
             periodSeconds: 60
             timeoutSeconds: 20
@@ -416,7 +434,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 2
             periodSeconds: 30
             timeoutSeconds: 10
@@ -440,7 +458,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 30
             periodSeconds: 10
             timeoutSeconds: 5
@@ -450,6 +468,12 @@ spec:
               name: tmp
             - mountPath: /etc/ironic
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -481,16 +505,16 @@ spec:
                   key: password
                   name: ironic-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4
+              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: ironic-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ironic
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ironic
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -544,7 +568,7 @@ spec:
               value: $(HOST_IP)
             - name: OS_DEPLOY__HTTP_URL
               value: http://$(HOST_IP):8089
-          image: quay.io/airshipit/ironic:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/ironic:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: files
           resources:
@@ -566,6 +590,12 @@ spec:
               name: tmp
             - mountPath: /etc/ironic
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -608,12 +638,20 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-conf-daefa0fc54fc
+                  name: ironic-conf-6cb35b5a0475
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: ironic-conductor-programs-f96e7a0c4f69
+                  name: ironic-connected-py-3b29902a4fbc
         - emptyDir: {}
           name: state
   updateStrategy:
@@ -659,7 +697,7 @@ spec:
     kind: Deployment
     name: ironic-api
 ---
-# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-db-sync-9c0b41ba1ec6
+# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-db-sync-0fa9cbcf6da1
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -671,7 +709,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-db-sync-9c0b41ba1ec6
+  name: ironic-db-sync-0fa9cbcf6da1
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -706,16 +744,16 @@ spec:
                   key: password
                   name: ironic-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4
+              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: ironic-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ironic
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ironic
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -751,7 +789,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ironic-keystone
-          image: quay.io/airshipit/ironic:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/ironic:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -772,6 +812,12 @@ spec:
               name: tmp
             - mountPath: /etc/ironic
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/ironic
               name: state
@@ -808,16 +854,16 @@ spec:
                   key: password
                   name: ironic-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4
+              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: ironic-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ironic
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ironic
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -853,7 +899,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ironic-keystone
-          image: quay.io/airshipit/ironic:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/ironic:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -874,6 +922,12 @@ spec:
               name: tmp
             - mountPath: /etc/ironic
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/ironic
               name: state
@@ -905,10 +959,18 @@ spec:
             sources:
               - configMap:
                   name: ironic-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-online-migrations-d7d24948c43d
+# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-online-migrations-feb14a389c69
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -920,7 +982,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-online-migrations-d7d24948c43d
+  name: ironic-online-migrations-feb14a389c69
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -955,16 +1017,16 @@ spec:
                   key: password
                   name: ironic-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4
+              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: ironic-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ironic
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ironic
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1000,7 +1062,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ironic-keystone
-          image: quay.io/airshipit/ironic:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/ironic:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: online-migrations
           resources:
@@ -1021,6 +1085,12 @@ spec:
               name: tmp
             - mountPath: /etc/ironic
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/ironic
               name: state
@@ -1057,16 +1127,16 @@ spec:
                   key: password
                   name: ironic-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4
+              value: mysql+pymysql://ironic:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/ironic?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: ironic-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ironic
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ironic
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://ironic:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1102,7 +1172,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ironic-keystone
-          image: quay.io/airshipit/ironic:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/ironic:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1123,6 +1195,12 @@ spec:
               name: tmp
             - mountPath: /etc/ironic
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/ironic
               name: state
@@ -1154,10 +1232,18 @@ spec:
             sources:
               - configMap:
                   name: ironic-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-register-87fa21b7595a
+# kubernetes:batch/v1:Job ironic-chart/Job/openstack/ironic-register-68bf7de73772
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1169,7 +1255,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-register-87fa21b7595a
+  name: ironic-register-68bf7de73772
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1198,7 +1284,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1209,7 +1295,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ironic-keystone
-          image: quay.io/airshipit/ironic:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/ironic:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -1228,6 +1316,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1259,7 +1353,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1270,7 +1364,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ironic-keystone
-          image: quay.io/airshipit/ironic:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/ironic:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1289,6 +1385,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1315,15 +1417,54 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: ironic-register-programs-1dccf904d567
+                  name: ironic-register-programs-8df749b7308d
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-c047dc3d0551
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-4f552c4b8f10
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -1335,6 +1476,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -1359,33 +1501,11 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
-  ironic_api.py: |
-    """Ironic's API, for uwsgi.
-
-    At 2024.1 some lists, such as that of deploy templates, run their query in a session that has ended. Each keeps a connection to
-    the database until Python collects garbage, and after a few of them all requests wait for one.
-    """
-
-    from ironic.api import wsgi
-    from sqlalchemy import orm
-
-    application = wsgi.initialize_wsgi_app()
-
-    # It reads options when it is imported.
-    from ironic.db.sqlalchemy import api
-
-    paginate = api._paginate_query
-
-
-    def paginate_in_session(*args: object, **options: object) -> list:
-        with api._session_for_read() as session:
-            return paginate(*(arg.with_session(session) if isinstance(arg, orm.Query) else arg for arg in args), **options)
-
-
-    api._paginate_query = paginate_in_session
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -1395,15 +1515,118 @@ data:
     # https://www.kernel.org/doc/html/latest/networking/proc_net_tcp.html
     established="^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 01 "
     while grep -Eqs "$established" /proc/net/tcp /proc/net/tcp6; do sleep 1; done
+  ossa_2026_047.py: |
+    """Refuses a Redfish subscription ID that would lead to another path on the node's BMC.
+
+    https://security.openstack.org/ossa/OSSA-2026-047.html
+    """
+
+    import re
+    from typing import Any
+
+    from advisories import Function, around
+
+
+    @around("ironic.conductor.rpcapi", "ConductorAPI.vendor_passthru")
+    def check_subscription(call: Function, context: Any, node: str, method: str, verb: str, data: Any, *rest: Any) -> Any:
+        from ironic.common import exception
+
+        if method in {"get_subscription", "delete_subscription"} and not re.fullmatch(r"\w[\w.:-]*", str(data.get("id", ""))):
+            raise exception.InvalidParameterValue("id must be the ID of a subscription, not a path.")
+        return call(context, node, method, verb, data, *rest)
+  ossa_2026_048.py: |
+    """Applies the policy for setting maintenance to a PATCH of a node's maintenance fields.
+
+    Otherwise a lessee's members pass the general policy for updates: https://security.openstack.org/ossa/OSSA-2026-048.html
+    """
+
+    from typing import Any
+
+    from advisories import Function, around
+
+
+    @around("ironic.api.controllers.v1.node", "NodesController._authorize_patch_and_get_node")
+    def authorize_maintenance(authorize: Function, identifier: str, patch: list[dict[str, Any]]) -> Any:
+        from ironic.api.controllers.v1.utils import check_owner_policy
+
+        node = authorize(identifier, patch)
+        if any(change["path"].startswith("/maintenance") for change in patch):
+            check_owner_policy("node", "baremetal:node:set_maintenance", node["owner"], node["lessee"])
+        return node
+  ossa_2026_049.py: |
+    """Refuses a config drive that would fill the conductor's memory or disk when it is decompressed.
+
+    https://security.openstack.org/ossa/OSSA-2026-049.html
+    """
+
+    import base64
+    import gzip
+    import io
+    import zlib
+    from contextlib import suppress
+    from typing import Any
+
+    from advisories import Function, around
+
+    # The size of the partition that Ironic's agent creates for a config drive.
+    MAX_MEBIBYTES = 64
+
+
+    def check_size(drive: Any) -> None:
+        from ironic.common import exception
+
+        # A URL or a dictionary is not compressed. With damaged data, the conductor fails where this does: below the limit.
+        with suppress(TypeError, ValueError, OSError, EOFError, zlib.error), gzip.open(io.BytesIO(base64.b64decode(drive))) as content:
+            content.seek(MAX_MEBIBYTES << 20)
+            if content.read(1):
+                raise exception.InvalidParameterValue(f"The config drive is larger than {MAX_MEBIBYTES} MiB when decompressed.")
+
+
+    @around("ironic.conductor.rpcapi", "ConductorAPI.do_node_deploy")
+    def check_deployment(deploy: Function, **options: Any) -> Any:
+        check_size(options["configdrive"])
+        return deploy(**options)
+
+
+    def check_node(save: Function, context: Any, node: Any, *arguments: Any, **options: Any) -> Any:
+        """A deployment without a config drive uses the one in the node's instance_info."""
+        if "instance_info" in node.obj_what_changed():
+            check_size((node.instance_info or {}).get("configdrive"))
+        return save(context, node, *arguments, **options)
+
+
+    around("ironic.conductor.rpcapi", "ConductorAPI.create_node")(check_node)
+    around("ironic.conductor.rpcapi", "ConductorAPI.update_node")(check_node)
+  ossa_2026_056.py: |
+    """Hides a node's agent token from lookups with an API version that predates agent tokens.
+
+    Those need no login, and skip the conductor, which hands out a token only once: https://security.openstack.org/ossa/OSSA-2026-056.html
+    """
+
+    from typing import Any
+
+    from advisories import Function, around
+
+
+    @around("ironic.api.controllers.v1.ramdisk", "config")
+    def hide_token(config: Function, token: str | None, *arguments: Any) -> dict[str, Any]:
+        from ironic.api.controllers.v1.utils import allow_agent_token
+
+        return config(token if allow_agent_token() else None, *arguments)
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1412,15 +1635,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -1429,23 +1667,220 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1540,10 +1975,157 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-api-programs-c047dc3d0551
+  name: ironic-api-programs-4f552c4b8f10
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-conductor-programs-f96e7a0c4f69
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-conf-6cb35b5a0475
+apiVersion: v1
+data:
+  ironic.conf: |
+    [DEFAULT]
+    use_stderr = true
+    enabled_hardware_types = redfish,fake-hardware
+    enabled_boot_interfaces = redfish-virtual-media,fake
+    enabled_console_interfaces = no-console,fake
+    enabled_deploy_interfaces = direct,ramdisk,fake
+    enabled_inspect_interfaces = agent,redfish,no-inspect,fake
+    enabled_raid_interfaces = agent,redfish,no-raid,fake
+    enabled_vendor_interfaces = redfish,no-vendor,fake
+    default_network_interface = noop
+    isolinux_bin = /usr/lib/ISOLINUX/isolinux.bin
+    rbac_service_role_elevated_access = true
+
+    [database]
+    connection_recycle_time = 60
+    max_retries = -1
+    max_pool_size = 1
+    max_overflow = 1
+
+    [oslo_messaging_rabbit]
+    rabbit_quorum_queue = true
+    rabbit_transient_quorum_queue = true
+    use_queue_manager = true
+    processname = ironic
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
+    heartbeat_timeout_threshold = 20
+    heartbeat_rate = 3
+    kombu_reconnect_delay = 0.5
+    rabbit_interval_max = 10
+
+    [oslo_messaging_notifications]
+    driver = messagingv2
+    retry = 2
+
+    [oslo_concurrency]
+    lock_path = /tmp
+
+    [keystone_authtoken]
+    auth_type = password
+    auth_url = https://keystone-api.openstack.svc:5000/v3
+    username = ironic
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    www_authenticate_uri = https://identity.cloud.example.org/v3
+    region_name = RegionOne
+    interface = internal
+    service_type = baremetal
+    http_connect_timeout = 8
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
+    memcache_pool_dead_retry = 30
+    memcache_pool_socket_timeout = 1
+    memcache_security_strategy = ENCRYPT
+    service_token_roles = service
+    service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
+
+    [service_catalog]
+    auth_type = password
+    auth_url = https://keystone-api.openstack.svc:5000/v3
+    username = ironic
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+    endpoint_override = https://baremetal.cloud.example.org
+    cafile = /etc/internal-tls/ca.crt
+
+    [glance]
+    auth_type = password
+    auth_url = https://keystone-api.openstack.svc:5000/v3
+    username = ironic
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
+
+    [neutron]
+    auth_type = password
+    auth_url = https://keystone-api.openstack.svc:5000/v3
+    username = ironic
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
+
+    [nova]
+    auth_type = password
+    auth_url = https://keystone-api.openstack.svc:5000/v3
+    username = ironic
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
+
+    [cinder]
+    auth_type = password
+    auth_url = https://keystone-api.openstack.svc:5000/v3
+    username = ironic
+    user_domain_name = service
+    project_name = service
+    project_domain_name = service
+    region_name = RegionOne
+    valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
+
+    [oslo_middleware]
+    enable_proxy_headers_parsing = true
+
+    [conductor]
+
+    [pxe]
+    tftp_root = /var/lib/ironic/tftpboot
+    tftp_master_path = /var/lib/ironic/tftpboot/master_images
+
+    [deploy]
+    http_root = /var/lib/ironic/httpboot
+
+    [redfish]
+    use_swift = false
+
+    [agent]
+    deploy_logs_local_path = /var/lib/ironic/deploy-logs
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: ironic
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: ironic
+    app.kubernetes.io/part-of: genestack
+  name: ironic-conf-6cb35b5a0475
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-connected-py-3b29902a4fbc
 apiVersion: v1
 data:
   connected.py: |
@@ -1621,29 +2203,6 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
-  ironic_conductor.py: |
-    """Runs ironic-conductor with its heartbeat outside the worker pool.
-
-    On SIGTERM, the conductor waits for all workers, and ends the heartbeat only afterwards. With the heartbeat as one of them, it
-    never stops, and is killed at the end of its grace period.
-    """
-
-    import sys
-    import threading
-
-    from ironic.cmd import conductor
-
-
-    class Service(conductor.rpc_service.RPCService):
-        def __init__(self, *args: str) -> None:
-            super().__init__(*args)
-            heartbeat = threading.Thread(target=self.manager._conductor_service_record_keepalive, daemon=True)
-            self.manager._conductor_service_record_keepalive = heartbeat.start
-
-
-    if __name__ == "__main__":
-        conductor.rpc_service.RPCService = Service
-        sys.exit(conductor.main())
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1653,146 +2212,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-conductor-programs-f96e7a0c4f69
-  namespace: openstack
----
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-conf-daefa0fc54fc
-apiVersion: v1
-data:
-  ironic.conf: |
-    [DEFAULT]
-    use_stderr = true
-    enabled_hardware_types = redfish,fake-hardware
-    enabled_boot_interfaces = redfish-virtual-media,fake
-    enabled_console_interfaces = no-console,fake
-    enabled_deploy_interfaces = direct,ramdisk,fake
-    enabled_inspect_interfaces = agent,redfish,no-inspect,fake
-    enabled_raid_interfaces = agent,redfish,no-raid,fake
-    enabled_vendor_interfaces = redfish,no-vendor,fake
-    default_network_interface = noop
-    isolinux_bin = /usr/lib/ISOLINUX/isolinux.bin
-    rbac_service_role_elevated_access = true
-
-    [database]
-    connection_recycle_time = 60
-    max_retries = -1
-    max_pool_size = 1
-    max_overflow = 1
-
-    [oslo_messaging_rabbit]
-    rabbit_quorum_queue = true
-    rabbit_transient_quorum_queue = true
-    use_queue_manager = true
-    processname = ironic
-    heartbeat_timeout_threshold = 20
-    heartbeat_rate = 3
-    kombu_reconnect_delay = 0.5
-    rabbit_interval_max = 10
-
-    [oslo_messaging_notifications]
-    driver = messagingv2
-    retry = 2
-
-    [oslo_concurrency]
-    lock_path = /tmp
-
-    [keystone_authtoken]
-    auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
-    username = ironic
-    user_domain_name = service
-    project_name = service
-    project_domain_name = service
-    www_authenticate_uri = https://identity.cloud.example.org/v3
-    region_name = RegionOne
-    interface = internal
-    service_type = baremetal
-    http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
-    memcache_pool_dead_retry = 30
-    memcache_pool_socket_timeout = 1
-    memcache_security_strategy = ENCRYPT
-    service_token_roles = service
-    service_token_roles_required = true
-
-    [service_catalog]
-    auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
-    username = ironic
-    user_domain_name = service
-    project_name = service
-    project_domain_name = service
-    region_name = RegionOne
-    valid_interfaces = internal
-    endpoint_override = https://baremetal.cloud.example.org
-
-    [glance]
-    auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
-    username = ironic
-    user_domain_name = service
-    project_name = service
-    project_domain_name = service
-    region_name = RegionOne
-    valid_interfaces = internal
-
-    [neutron]
-    auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
-    username = ironic
-    user_domain_name = service
-    project_name = service
-    project_domain_name = service
-    region_name = RegionOne
-    valid_interfaces = internal
-
-    [nova]
-    auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
-    username = ironic
-    user_domain_name = service
-    project_name = service
-    project_domain_name = service
-    region_name = RegionOne
-    valid_interfaces = internal
-
-    [cinder]
-    auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
-    username = ironic
-    user_domain_name = service
-    project_name = service
-    project_domain_name = service
-    region_name = RegionOne
-    valid_interfaces = internal
-
-    [oslo_middleware]
-    enable_proxy_headers_parsing = true
-
-    [conductor]
-
-    [pxe]
-    tftp_root = /var/lib/ironic/tftpboot
-    tftp_master_path = /var/lib/ironic/tftpboot/master_images
-
-    [deploy]
-    http_root = /var/lib/ironic/httpboot
-
-    [redfish]
-    use_swift = false
-
-    [agent]
-    deploy_logs_local_path = /var/lib/ironic/deploy-logs
-immutable: true
-kind: ConfigMap
-metadata:
-  labels:
-    app.kubernetes.io/component: configuration
-    app.kubernetes.io/instance: ironic
-    app.kubernetes.io/managed-by: pulumi
-    app.kubernetes.io/name: ironic
-    app.kubernetes.io/part-of: genestack
-  name: ironic-conf-daefa0fc54fc
+  name: ironic-connected-py-3b29902a4fbc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-job-config
@@ -1823,6 +2243,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = ironic
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -1837,7 +2259,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = ironic
     user_domain_name = service
     project_name = service
@@ -1847,16 +2269,17 @@ data:
     interface = internal
     service_type = baremetal
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [service_catalog]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = ironic
     user_domain_name = service
     project_name = service
@@ -1864,46 +2287,51 @@ data:
     region_name = RegionOne
     valid_interfaces = internal
     endpoint_override = https://baremetal.cloud.example.org
+    cafile = /etc/internal-tls/ca.crt
 
     [glance]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = ironic
     user_domain_name = service
     project_name = service
     project_domain_name = service
     region_name = RegionOne
     valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [neutron]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = ironic
     user_domain_name = service
     project_name = service
     project_domain_name = service
     region_name = RegionOne
     valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [nova]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = ironic
     user_domain_name = service
     project_name = service
     project_domain_name = service
     region_name = RegionOne
     valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [cinder]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = ironic
     user_domain_name = service
     project_name = service
     project_domain_name = service
     region_name = RegionOne
     valid_interfaces = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
@@ -1933,7 +2361,7 @@ metadata:
   name: ironic-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-register-programs-1dccf904d567
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-register-programs-8df749b7308d
 apiVersion: v1
 data:
   administrator.py: |
@@ -2219,8 +2647,8 @@ data:
           "name": "ironic",
           "endpoints": {
             "public": "https://baremetal.cloud.example.org",
-            "internal": "http://ironic-api.openstack.svc:6385",
-            "admin": "http://ironic-api.openstack.svc:6385"
+            "internal": "https://ironic-api.openstack.svc:6385",
+            "admin": "https://ironic-api.openstack.svc:6385"
           }
         }
       ]
@@ -2234,7 +2662,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-register-programs-1dccf904d567
+  name: ironic-register-programs-8df749b7308d
   namespace: openstack
 ---
 # kubernetes:core/v1:Service ironic-chart/Service/openstack/ironic-api
@@ -2317,6 +2745,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:

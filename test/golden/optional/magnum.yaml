@@ -65,16 +65,16 @@ spec:
                   key: password
                   name: magnum-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://magnum:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/magnum?charset=utf8mb4
+              value: mysql+pymysql://magnum:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/magnum?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: magnum-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/magnum
+              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/magnum
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -97,7 +97,7 @@ spec:
                   name: magnum-domain-admin
             - name: APPLICATION
               value: magnum_api:build_wsgi_app
-          image: ghcr.io/rackerlabs/genestack-images/magnum:2024.1-latest
+          image: ghcr.io/rackerlabs/genestack-images/magnum:2026.1-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -149,16 +149,20 @@ spec:
             - mountPath: /etc/magnum
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
             - mountPath: /var/lib/magnum
               name: state
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "9511"
@@ -166,6 +170,8 @@ spec:
               value: "19511"
             - name: REQUESTS
               value: "2"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -174,7 +180,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 9511; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 9511
@@ -184,7 +190,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -199,6 +205,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -246,16 +255,28 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: magnum-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: magnum-conf-f0dea0a0a81d
+                  name: magnum-conf-6fac8635eb8b
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: magnum-api-programs-02f57811340b
+                  name: magnum-api-programs-0959843a4e60
         - emptyDir: {}
           name: state
 ---
@@ -308,16 +329,16 @@ spec:
                   key: password
                   name: magnum-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://magnum:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/magnum?charset=utf8mb4
+              value: mysql+pymysql://magnum:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/magnum?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: magnum-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/magnum
+              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/magnum
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -342,7 +363,7 @@ spec:
               value: /var/lib/magnum
             - name: OCTAVIA_PROVIDER
               value: ovn
-          image: ghcr.io/rackerlabs/genestack-images/magnum:2024.1-latest
+          image: ghcr.io/rackerlabs/genestack-images/magnum:2026.1-latest
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -352,7 +373,7 @@ spec:
                 - /programs/connected.py
                 - alive
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 3
             periodSeconds: 60
             timeoutSeconds: 20
@@ -365,7 +386,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 2
             periodSeconds: 30
             timeoutSeconds: 10
@@ -389,7 +410,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 30
             periodSeconds: 10
             timeoutSeconds: 5
@@ -399,6 +420,12 @@ spec:
               name: tmp
             - mountPath: /etc/magnum
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -442,7 +469,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-conf-f0dea0a0a81d
+                  name: magnum-conf-6fac8635eb8b
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -493,7 +528,7 @@ spec:
     kind: Deployment
     name: magnum-api
 ---
-# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-db-sync-01a5cc3d1b65
+# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-db-sync-ec6e9113fea9
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -505,7 +540,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-db-sync-01a5cc3d1b65
+  name: magnum-db-sync-ec6e9113fea9
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -540,16 +575,16 @@ spec:
                   key: password
                   name: magnum-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://magnum:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/magnum?charset=utf8mb4
+              value: mysql+pymysql://magnum:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/magnum?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: magnum-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/magnum
+              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/magnum
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -565,7 +600,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: magnum-keystone
-          image: ghcr.io/rackerlabs/genestack-images/magnum:2024.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/magnum:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -586,6 +623,12 @@ spec:
               name: tmp
             - mountPath: /etc/magnum
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/magnum
               name: state
@@ -622,16 +665,16 @@ spec:
                   key: password
                   name: magnum-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://magnum:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/magnum?charset=utf8mb4
+              value: mysql+pymysql://magnum:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/magnum?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: magnum-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/magnum
+              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/magnum
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://magnum:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -647,7 +690,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: magnum-keystone
-          image: ghcr.io/rackerlabs/genestack-images/magnum:2024.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/magnum:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -668,6 +713,12 @@ spec:
               name: tmp
             - mountPath: /etc/magnum
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/magnum
               name: state
@@ -699,10 +750,18 @@ spec:
             sources:
               - configMap:
                   name: magnum-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-register-9159a5bc07e3
+# kubernetes:batch/v1:Job magnum-chart/Job/openstack/magnum-register-eb2bcbba945c
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -714,7 +773,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-register-9159a5bc07e3
+  name: magnum-register-eb2bcbba945c
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -744,7 +803,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -760,7 +819,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: magnum-domain-admin
-          image: ghcr.io/rackerlabs/genestack-images/magnum:2024.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/magnum:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -779,6 +840,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -810,7 +877,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -826,7 +893,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: magnum-domain-admin
-          image: ghcr.io/rackerlabs/genestack-images/magnum:2024.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/magnum:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -845,6 +914,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -871,15 +946,54 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: magnum-register-programs-e7ef9cc62d79
+                  name: magnum-register-programs-93337b9bfa14
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-02f57811340b
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-0959843a4e60
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -891,6 +1005,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -914,6 +1029,8 @@ data:
 
             add_audit_filter(module.AuthProtocol)
 
+
+    advisories.load()
 
     if __name__ == "__main__":
         del sys.argv[0]
@@ -1011,11 +1128,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1024,15 +1146,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -1041,23 +1178,220 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1152,7 +1486,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-api-programs-02f57811340b
+  name: magnum-api-programs-0959843a4e60
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conductor-programs-e3d3a5023ce4
@@ -1366,7 +1700,7 @@ metadata:
   name: magnum-conductor-programs-e3d3a5023ce4
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conf-f0dea0a0a81d
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conf-6fac8635eb8b
 apiVersion: v1
 data:
   magnum.conf: |
@@ -1384,6 +1718,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = magnum
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -1398,30 +1734,32 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = magnum
     user_domain_name = service
     project_name = service
     project_domain_name = service
-    www_authenticate_uri = http://keystone-api.openstack.svc:5000/v3
+    www_authenticate_uri = https://keystone-api.openstack.svc:5000/v3
     region_name = RegionOne
     interface = internal
     service_type = container-infra
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [keystone_auth]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = magnum
     user_domain_name = service
     project_name = service
     project_domain_name = service
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
@@ -1431,6 +1769,9 @@ data:
 
     [conductor]
     workers = 2
+
+    [oslo_policy]
+    enforce_new_defaults = true
 
     [certificates]
     cert_manager_type = barbican
@@ -1443,6 +1784,7 @@ data:
     [heat_client]
     region_name = RegionOne
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [barbican_client]
     region_name = RegionOne
@@ -1451,10 +1793,12 @@ data:
     [cinder_client]
     region_name = RegionOne
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [glance_client]
     region_name = RegionOne
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [magnum_client]
     region_name = RegionOne
@@ -1463,14 +1807,17 @@ data:
     [neutron_client]
     region_name = RegionOne
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [nova_client]
     region_name = RegionOne
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [octavia_client]
     region_name = RegionOne
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1480,7 +1827,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-conf-f0dea0a0a81d
+  name: magnum-conf-6fac8635eb8b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-job-config
@@ -1501,6 +1848,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = magnum
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -1515,30 +1864,32 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = magnum
     user_domain_name = service
     project_name = service
     project_domain_name = service
-    www_authenticate_uri = http://keystone-api.openstack.svc:5000/v3
+    www_authenticate_uri = https://keystone-api.openstack.svc:5000/v3
     region_name = RegionOne
     interface = internal
     service_type = container-infra
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [keystone_auth]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = magnum
     user_domain_name = service
     project_name = service
     project_domain_name = service
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
@@ -1548,6 +1899,9 @@ data:
 
     [conductor]
     workers = 2
+
+    [oslo_policy]
+    enforce_new_defaults = true
 
     [certificates]
     cert_manager_type = barbican
@@ -1560,6 +1914,7 @@ data:
     [heat_client]
     region_name = RegionOne
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [barbican_client]
     region_name = RegionOne
@@ -1568,10 +1923,12 @@ data:
     [cinder_client]
     region_name = RegionOne
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [glance_client]
     region_name = RegionOne
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [magnum_client]
     region_name = RegionOne
@@ -1580,14 +1937,17 @@ data:
     [neutron_client]
     region_name = RegionOne
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [nova_client]
     region_name = RegionOne
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 
     [octavia_client]
     region_name = RegionOne
     endpoint_type = internalURL
+    ca_file = /etc/internal-tls/ca.crt
 kind: ConfigMap
 metadata:
   labels:
@@ -1599,7 +1959,7 @@ metadata:
   name: magnum-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-register-programs-e7ef9cc62d79
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-register-programs-93337b9bfa14
 apiVersion: v1
 data:
   administrator.py: |
@@ -1893,8 +2253,8 @@ data:
           "name": "magnum",
           "endpoints": {
             "public": "https://container-infrastructure-management.cloud.example.org/v1",
-            "internal": "http://magnum-api.openstack.svc:9511/v1",
-            "admin": "http://magnum-api.openstack.svc:9511/v1"
+            "internal": "https://magnum-api.openstack.svc:9511/v1",
+            "admin": "https://magnum-api.openstack.svc:9511/v1"
           }
         }
       ]
@@ -1908,7 +2268,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-register-programs-e7ef9cc62d79
+  name: magnum-register-programs-93337b9bfa14
   namespace: openstack
 ---
 # kubernetes:core/v1:Service magnum-chart/Service/openstack/magnum-api
@@ -1991,6 +2351,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:

@@ -43,7 +43,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: masakari-monitor
-          image: ghcr.io/rackerlabs/genestack-images/masakari-monitors:2024.1-latest
+          image: ghcr.io/rackerlabs/genestack-images/masakari-monitors:2026.1-latest
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -95,6 +95,12 @@ spec:
             - mountPath: /etc/masakari
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /run/libvirt
               name: libvirt
               readOnly: true
@@ -123,7 +129,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-masakarimonitors-conf-870a4d806638
+                  name: masakari-masakarimonitors-conf-d6fba84cad83
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - hostPath:
             path: /run/libvirt
             type: DirectoryOrCreate
@@ -202,16 +216,16 @@ spec:
                   key: password
                   name: masakari-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: masakari-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/masakari
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -231,7 +245,7 @@ spec:
                   name: masakari-keystone
             - name: OS_MASAKARI_CONFIG_DIR
               value: /var/lib/masakari
-          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/masakari:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -283,16 +297,20 @@ spec:
             - mountPath: /etc/masakari
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
             - mountPath: /var/lib/masakari
               name: state
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "15868"
@@ -300,6 +318,8 @@ spec:
               value: "25868"
             - name: REQUESTS
               value: "2"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -308,7 +328,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 15868; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 15868
@@ -318,7 +338,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -333,6 +353,9 @@ spec:
               name: tmp
             - mountPath: /programs
               name: programs
+              readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
               readOnly: true
       enableServiceLinks: false
       initContainers:
@@ -349,16 +372,16 @@ spec:
                   key: password
                   name: masakari-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: masakari-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/masakari
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -378,7 +401,7 @@ spec:
                   name: masakari-keystone
             - name: OS_MASAKARI_CONFIG_DIR
               value: /var/lib/masakari
-          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/masakari:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: pipelines
           resources:
@@ -399,6 +422,12 @@ spec:
               name: tmp
             - mountPath: /etc/masakari
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -450,20 +479,32 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: masakari-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: masakari-conf-7872350e7a34
+                  name: masakari-conf-a94bb13373ff
               - configMap:
-                  name: masakari-masakarimonitors-conf-870a4d806638
+                  name: masakari-masakarimonitors-conf-d6fba84cad83
               - configMap:
                   name: masakari-policy-yaml-581820935145
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: masakari-api-programs-0ad1174fd44d
+                  name: masakari-api-programs-1f8a040147df
         - emptyDir: {}
           name: state
 ---
@@ -513,6 +554,7 @@ spec:
             - /programs/lost_nodes.py
             - /etc/masakari/masakari.conf
             - RegionOne
+            - taint
           env:
             - name: QUEUE_PASSWORD
               valueFrom:
@@ -520,9 +562,9 @@ spec:
                   key: password
                   name: masakari-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/masakari
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -533,7 +575,7 @@ spec:
                 secretKeyRef:
                   key: password
                   name: masakari-keystone
-          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/masakari:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           livenessProbe:
             exec:
@@ -581,6 +623,12 @@ spec:
               name: tmp
             - mountPath: /etc/masakari
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -637,14 +685,22 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-conf-7872350e7a34
+                  name: masakari-conf-a94bb13373ff
               - configMap:
-                  name: masakari-masakarimonitors-conf-870a4d806638
+                  name: masakari-masakarimonitors-conf-d6fba84cad83
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: masakari-hostmonitor-programs-1187c746fcf0
+                  name: masakari-hostmonitor-programs-c0dc03500960
         - emptyDir: {}
           name: state
 ---
@@ -697,16 +753,16 @@ spec:
                   key: password
                   name: masakari-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: masakari-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/masakari
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -724,7 +780,7 @@ spec:
                   name: masakari-keystone
             - name: OS_DEFAULT__GRACEFUL_SHUTDOWN_TIMEOUT
               value: "1800"
-          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+          image: quay.io/airshipit/masakari:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -732,7 +788,7 @@ spec:
                 command:
                   - /var/lib/openstack/bin/python
                   - /programs/stop_disconnected.py
-                  - "5672"
+                  - "5671"
           livenessProbe:
             exec:
               command:
@@ -741,7 +797,7 @@ spec:
                 - /programs/connected.py
                 - alive
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 3
             periodSeconds: 60
             timeoutSeconds: 20
@@ -754,7 +810,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 2
             periodSeconds: 30
             timeoutSeconds: 10
@@ -778,7 +834,7 @@ spec:
                 - /programs/connected.py
                 - ready
                 - queue.openstack.svc
-                - "5672"
+                - "5671"
             failureThreshold: 30
             periodSeconds: 10
             timeoutSeconds: 5
@@ -788,6 +844,12 @@ spec:
               name: tmp
             - mountPath: /etc/masakari
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -831,9 +893,17 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-conf-7872350e7a34
+                  name: masakari-conf-a94bb13373ff
               - configMap:
-                  name: masakari-masakarimonitors-conf-870a4d806638
+                  name: masakari-masakarimonitors-conf-d6fba84cad83
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -931,16 +1001,16 @@ spec:
                       key: password
                       name: masakari-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+                  value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: masakari-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+                  value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/masakari
                 - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-                  value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+                  value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -951,7 +1021,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: masakari-keystone
-              image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/masakari:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: db-purge
               resources:
@@ -972,6 +1044,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/masakari
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /var/lib/masakari
                   name: state
@@ -1008,16 +1086,16 @@ spec:
                       key: password
                       name: masakari-database
                 - name: OS_DATABASE__CONNECTION
-                  value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+                  value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: QUEUE_PASSWORD
                   valueFrom:
                     secretKeyRef:
                       key: password
                       name: masakari-queue
                 - name: OS_DEFAULT__TRANSPORT_URL
-                  value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+                  value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/masakari
                 - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-                  value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+                  value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
                 - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -1028,7 +1106,9 @@ spec:
                     secretKeyRef:
                       key: password
                       name: masakari-keystone
-              image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: quay.io/airshipit/masakari:2026.1-ubuntu_noble
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -1049,6 +1129,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/masakari
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /var/lib/masakari
                   name: state
@@ -1078,9 +1164,17 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: masakari-conf-7872350e7a34
+                      name: masakari-conf-a94bb13373ff
                   - configMap:
-                      name: masakari-masakarimonitors-conf-870a4d806638
+                      name: masakari-masakarimonitors-conf-d6fba84cad83
+            - name: database-tls
+              secret:
+                defaultMode: 288
+                secretName: database-ca-bundle
+            - name: internal-tls
+              secret:
+                defaultMode: 288
+                secretName: internal-client
             - emptyDir: {}
               name: state
   schedule: 10 2 * * *
@@ -1088,7 +1182,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-db-sync-4c1c9bb78613
+# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-db-sync-1786d0610e98
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1100,7 +1194,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-db-sync-4c1c9bb78613
+  name: masakari-db-sync-1786d0610e98
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1136,16 +1230,16 @@ spec:
                   key: password
                   name: masakari-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: masakari-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/masakari
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1156,7 +1250,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: masakari-keystone
-          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/masakari:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -1177,6 +1273,12 @@ spec:
               name: tmp
             - mountPath: /etc/masakari
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/masakari
               name: state
@@ -1213,16 +1315,16 @@ spec:
                   key: password
                   name: masakari-database
             - name: OS_DATABASE__CONNECTION
-              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4
+              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: QUEUE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: masakari-queue
             - name: OS_DEFAULT__TRANSPORT_URL
-              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/masakari
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/masakari
             - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
-              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/ceilometer
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
             - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1233,7 +1335,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: masakari-keystone
-          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/masakari:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1254,6 +1358,12 @@ spec:
               name: tmp
             - mountPath: /etc/masakari
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /var/lib/masakari
               name: state
@@ -1285,10 +1395,18 @@ spec:
             sources:
               - configMap:
                   name: masakari-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-register-127a65e5a949
+# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-register-3fdbc471ee3f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1300,7 +1418,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-register-127a65e5a949
+  name: masakari-register-3fdbc471ee3f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1330,7 +1448,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1346,7 +1464,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: masakari-monitor
-          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/masakari:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -1365,6 +1485,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1396,7 +1522,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1412,7 +1538,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: masakari-monitor
-          image: docker.io/openstackhelm/masakari:2024.1-ubuntu_jammy
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/masakari:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1431,6 +1559,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1457,15 +1591,294 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: masakari-register-programs-96a66c454068
+                  name: masakari-register-programs-829cf50a25f2
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-0ad1174fd44d
+# kubernetes:batch/v1:Job masakari-chart/Job/openstack/masakari-upgrade-check-8303780988b9
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-upgrade-check-8303780988b9
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/secret-masakari-database: [unknown]
+        genestack.io/secret-masakari-keystone: [unknown]
+        genestack.io/secret-masakari-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: upgrade-check
+        app.kubernetes.io/instance: masakari
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: masakari
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/upgrade_check.py
+            - "2026.1"
+            - quay.io/airshipit/masakari:2026.1-ubuntu_noble
+            - masakari-api
+            - /var/lib/openstack/bin/masakari-status
+            - upgrade
+            - check
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/masakari
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/masakari:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: upgrade-check
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/masakari
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/masakari
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database-proxy.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://masakari:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/masakari?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/masakari
+            - name: OS_OSLO_MESSAGING_NOTIFICATIONS__TRANSPORT_URL
+              value: rabbit://masakari:$(QUEUE_PASSWORD)@queue.openstack.svc:5671/ceilometer
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: masakari-keystone
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: quay.io/airshipit/masakari:2026.1-ubuntu_noble
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/masakari
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/masakari
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: masakari-upgrade-check
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: masakari-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: masakari-upgrade-check-programs-1647df25b1d1
+        - emptyDir: {}
+          name: state
+---
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-1f8a040147df
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -1477,6 +1890,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -1501,6 +1915,8 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
@@ -1517,11 +1933,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1530,15 +1951,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -1547,23 +1983,220 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1658,10 +2291,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-api-programs-0ad1174fd44d
+  name: masakari-api-programs-1f8a040147df
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-7872350e7a34
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-a94bb13373ff
 apiVersion: v1
 data:
   masakari.conf: |
@@ -1671,11 +2304,13 @@ data:
     os_region_name = RegionOne
     os_privileged_user_name = masakari
     os_privileged_user_tenant = service
-    os_privileged_user_auth_url = http://keystone-api.openstack.svc:5000/v3
+    os_privileged_user_auth_url = https://keystone-api.openstack.svc:5000/v3
     os_user_domain_name = service
     os_project_domain_name = service
     wait_period_after_service_update = 5
     notifications_expired_interval = 3600
+    cafile = /etc/internal-tls/ca.crt
+    nova_ca_certificates_file = /etc/internal-tls/ca.crt
 
     [database]
     connection_recycle_time = 60
@@ -1688,6 +2323,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = masakari
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -1702,7 +2339,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = masakari
     user_domain_name = service
     project_name = service
@@ -1712,15 +2349,19 @@ data:
     interface = internal
     service_type = instance-ha
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
+
+    [taskflow]
+    connection =
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1730,7 +2371,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-conf-7872350e7a34
+  name: masakari-conf-a94bb13373ff
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-engine-programs-b6404d53cc7e
@@ -1886,7 +2527,7 @@ metadata:
   name: masakari-engine-programs-b6404d53cc7e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-1187c746fcf0
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-c0dc03500960
 apiVersion: v1
 data:
   kubernetes_api.py: |
@@ -1950,7 +2591,10 @@ data:
     A node is lost once Kubernetes has missed it for a minute and Nova misses it as well: if only one of the two does, the way
     there may be broken, and servers run on. Masakari knows the nodes that Nova knows. They are in segments by their zones.
 
-    Usage: lost_nodes.py CONFIGURATION REGION
+    Both also miss a node that is only partitioned, whose instances still write to their disks. So a lost node is evacuated only once it
+    is fenced. With FENCING=taint, Kubernetes' out-of-service taint confirms that; with FENCING=external, the site guarantees it.
+
+    Usage: lost_nodes.py CONFIGURATION REGION FENCING
     """
 
     import calendar
@@ -1970,6 +2614,8 @@ data:
     Node = dict[str, typing.Any]
 
     ZONE = "topology.kubernetes.io/zone"
+    # https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown
+    OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
     # As long as Kubernetes itself waits before it starts the pods of such a node elsewhere.
     PATIENCE = 60
     INTERVAL = 10
@@ -1984,6 +2630,10 @@ data:
         if ready is None or ready["status"] != "Unknown":
             return False
         return now - calendar.timegm(time.strptime(ready["lastTransitionTime"], f"{TIME}Z")) >= PATIENCE
+
+
+    def is_fenced(node: Node, fencing: str) -> bool:
+        return fencing == "external" or any(taint["key"] == OUT_OF_SERVICE for taint in node["spec"].get("taints", []))
 
 
     def segment_of(node: Node) -> str:
@@ -2036,7 +2686,7 @@ data:
         return any(moved_lock.has_moved(server.get("locked_reason")) for server in servers)
 
 
-    def watch(masakari: Api, nova: Api, now: float) -> None:
+    def watch(masakari: Api, nova: Api, now: float, fencing: str) -> None:
         nodes = {node["metadata"]["name"]: node for node in kubernetes_api.call("/api/v1/nodes")["items"]}
         services = nova.get("/os-services", params={"binary": "nova-compute"}).json()["services"]
         computes = {service["host"]: service for service in services}
@@ -2047,7 +2697,9 @@ data:
             is_lost = computes[name]["state"] == "down" and is_missed(nodes[name], now)
             if not is_lost or hosts[name]["on_maintenance"] or is_drained(nova, computes[name]):
                 continue
-            if has_moved_instances(nova, name):
+            if not is_fenced(nodes[name], fencing):
+                print(f"{name} is lost; to evacuate it, power it off and taint it with {OUT_OF_SERVICE}", flush=True)
+            elif has_moved_instances(nova, name):
                 print(f"{name} is lost, but is not evacuated; see {moved_lock.SECTION}", flush=True)
             else:
                 notify(masakari, name, now)
@@ -2058,14 +2710,14 @@ data:
             print(f"{name} is no longer a compute node", flush=True)
 
 
-    def main(configuration: str, region: str) -> None:
+    def main(configuration: str, region: str, fencing: str) -> None:
         # The first process of a container ignores signals that it has no handler for.
         signal.signal(signal.SIGTERM, lambda *_: sys.exit())
         masakari, nova = (own_user.api(configuration, region, service) for service in ("instance-ha", "compute"))
         while True:
             pathlib.Path("/tmp/tried").touch()
             try:
-                watch(masakari, nova, time.time())
+                watch(masakari, nova, time.time(), fencing)
                 pathlib.Path("/tmp/watched").touch()
             except (keystoneauth1.exceptions.ClientException, OSError) as error:
                 # A service that is away, or one of them just when a node is lost.
@@ -2127,7 +2779,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-hostmonitor-programs-1187c746fcf0
+  name: masakari-hostmonitor-programs-c0dc03500960
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-job-config
@@ -2140,11 +2792,13 @@ data:
     os_region_name = RegionOne
     os_privileged_user_name = masakari
     os_privileged_user_tenant = service
-    os_privileged_user_auth_url = http://keystone-api.openstack.svc:5000/v3
+    os_privileged_user_auth_url = https://keystone-api.openstack.svc:5000/v3
     os_user_domain_name = service
     os_project_domain_name = service
     wait_period_after_service_update = 5
     notifications_expired_interval = 3600
+    cafile = /etc/internal-tls/ca.crt
+    nova_ca_certificates_file = /etc/internal-tls/ca.crt
 
     [database]
     connection_recycle_time = 60
@@ -2157,6 +2811,8 @@ data:
     rabbit_transient_quorum_queue = true
     use_queue_manager = true
     processname = masakari
+    ssl = true
+    ssl_ca_file = /etc/internal-tls/ca.crt
     heartbeat_timeout_threshold = 20
     heartbeat_rate = 3
     kombu_reconnect_delay = 0.5
@@ -2171,7 +2827,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = masakari
     user_domain_name = service
     project_name = service
@@ -2181,28 +2837,33 @@ data:
     interface = internal
     service_type = instance-ha
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [oslo_middleware]
     enable_proxy_headers_parsing = true
+
+    [taskflow]
+    connection =
   masakarimonitors.conf: |
     [DEFAULT]
     use_stderr = true
 
     [api]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = masakari_monitor
     user_domain_name = service
     project_name = masakari_monitor
     project_domain_name = service
     region = RegionOne
     api_interface = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [libvirt]
     connection_uri = qemu+unix:///system?socket=/run/libvirt/libvirt-sock-ro
@@ -2217,7 +2878,7 @@ metadata:
   name: masakari-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-masakarimonitors-conf-870a4d806638
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-masakarimonitors-conf-d6fba84cad83
 apiVersion: v1
 data:
   masakarimonitors.conf: |
@@ -2226,13 +2887,14 @@ data:
 
     [api]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = masakari_monitor
     user_domain_name = service
     project_name = masakari_monitor
     project_domain_name = service
     region = RegionOne
     api_interface = internal
+    cafile = /etc/internal-tls/ca.crt
 
     [libvirt]
     connection_uri = qemu+unix:///system?socket=/run/libvirt/libvirt-sock-ro
@@ -2245,7 +2907,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-masakarimonitors-conf-870a4d806638
+  name: masakari-masakarimonitors-conf-d6fba84cad83
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-policy-yaml-581820935145
@@ -2265,7 +2927,7 @@ metadata:
   name: masakari-policy-yaml-581820935145
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-register-programs-96a66c454068
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-register-programs-829cf50a25f2
 apiVersion: v1
 data:
   administrator.py: |
@@ -2561,8 +3223,8 @@ data:
           "name": "masakari",
           "endpoints": {
             "public": "https://instance-ha.cloud.example.org/v1/%(project_id)s",
-            "internal": "http://masakari-api.openstack.svc:15868/v1/%(project_id)s",
-            "admin": "http://masakari-api.openstack.svc:15868/v1/%(project_id)s"
+            "internal": "https://masakari-api.openstack.svc:15868/v1/%(project_id)s",
+            "admin": "https://masakari-api.openstack.svc:15868/v1/%(project_id)s"
           }
         }
       ]
@@ -2576,7 +3238,136 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-register-programs-96a66c454068
+  name: masakari-register-programs-829cf50a25f2
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-upgrade-check-programs-1647df25b1d1
+apiVersion: v1
+data:
+  kubernetes_api.py: |
+    """The Kubernetes API, as far as the pod's account may use it."""
+
+    import json
+    import os
+    import pathlib
+    import ssl
+    import time
+    import typing
+    import urllib.error
+    import urllib.request
+
+    ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    # Seconds. Network plugins admit a new pod only after a delay, and a Job's next attempt is a new pod.
+    DEADLINE = 120
+
+
+    def read(name: str) -> str:
+        """A file of the pod's account."""
+        return pathlib.Path(ACCOUNT, name).read_text()
+
+
+    def call(path: str, patch: dict[str, typing.Any] | None = None, method: str = "PATCH") -> typing.Any:
+        """Reads what is at a path, or changes it. With POST, `patch` is a new object."""
+        host = os.environ["KUBERNETES_SERVICE_HOST"]
+        if ":" in host:
+            host = f"[{host}]"
+        content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}{path}",
+            data=None if patch is None else json.dumps(patch).encode(),
+            method="GET" if patch is None else method,
+            headers={"Authorization": f"Bearer {read('token')}", "Content-Type": content_type},
+        )
+        context = ssl.create_default_context(cafile=f"{ACCOUNT}/ca.crt")
+        return send(request, context)
+
+
+    def send(request: urllib.request.Request, context: ssl.SSLContext) -> typing.Any:
+        """Retries until the deadline while the request cannot be sent. HTTP and TLS errors are final."""
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                with urllib.request.urlopen(request, context=context, timeout=30) as response:
+                    return json.load(response)
+            except urllib.error.URLError as error:
+                if isinstance(error, urllib.error.HTTPError) or isinstance(error.reason, ssl.SSLError):
+                    raise
+                if time.monotonic() >= end:
+                    raise ConnectionError(
+                        f"Cannot connect to the Kubernetes API at {request.host} after {DEADLINE} s: {error.reason}. "
+                        "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
+                    ) from None
+            time.sleep(1)
+  upgrade_check.py: |
+    """Asks a new release whether the cloud is ready for it, before anything is migrated.
+
+    upgrade_check.py RELEASE IMAGE DEPLOYMENT COMMAND...      DEPLOYMENT: the service's API, which says what runs
+
+    OBSOLETE_CHECK may name a check whose failure is ignored.
+    """
+
+    import os
+    import re
+    import subprocess
+    import sys
+    import urllib.error
+
+    import kubernetes_api
+
+    # Exit statuses of oslo.upgradecheck. Above them, a check could not be made.
+    WARNING = 1
+    FAILURE = 2
+
+
+    def running_image(deployment: str) -> str | None:
+        path = f"/apis/apps/v1/namespaces/{kubernetes_api.read('namespace')}/deployments/{deployment}"
+        try:
+            return kubernetes_api.call(path)["spec"]["template"]["spec"]["containers"][0]["image"]
+        except urllib.error.HTTPError as error:
+            if error.code == 404:
+                return None
+            raise
+
+
+    def is_upgrade(running: str | None, release: str, image: str) -> bool:
+        """Checks must not stand in the way of an installation, a changed option or a rollback."""
+        if running is None or running == image:
+            return False
+        named = re.search(r":(20\d\d\.[12])(?!\d)", running)
+        return named is None or named[1] < release
+
+
+    def passes(command: tuple[str, ...]) -> bool:
+        result = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+        print(result.stdout, end="", flush=True)
+        failed = re.findall(r"Check: (.*?) *\|\n\| Result: Failure", result.stdout)
+        if result.returncode == FAILURE and failed == [os.environ.get("OBSOLETE_CHECK")]:
+            print(f"The check {failed[0]} is obsolete, and is ignored.")
+            return True
+        # A program that cannot start has that status as well.
+        return result.returncode == 0 or (result.returncode == WARNING and "Result: Warning" in result.stdout)
+
+
+    def main(release: str, image: str, deployment: str, *command: str) -> None:
+        if not is_upgrade(running_image(deployment), release, image):
+            print("This is not an upgrade: nothing to check.")
+        elif not passes(command):
+            sys.exit(f"The cloud is not ready for {release}, and nothing was migrated; fix: resolve the failed checks above")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-upgrade-check-programs-1647df25b1d1
   namespace: openstack
 ---
 # kubernetes:core/v1:Service masakari-chart/Service/openstack/masakari-api
@@ -2632,6 +3423,20 @@ metadata:
   name: masakari-hostmonitor
   namespace: openstack
 ---
+# kubernetes:core/v1:ServiceAccount masakari-chart/ServiceAccount/openstack/masakari-upgrade-check
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-upgrade-check
+  namespace: openstack
+---
 # kubernetes:networking.k8s.io/v1:NetworkPolicy masakari-chart/NetworkPolicy/openstack/masakari
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -2673,6 +3478,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:
@@ -2788,6 +3607,33 @@ spec:
   policyTypes:
     - Egress
 ---
+# kubernetes:networking.k8s.io/v1:NetworkPolicy masakari-chart/NetworkPolicy/openstack/masakari-upgrade-check-kubernetes
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-upgrade-check-kubernetes
+  namespace: openstack
+spec:
+  egress:
+    - ports:
+        - port: 443
+          protocol: TCP
+        - port: 6443
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: upgrade-check
+      app.kubernetes.io/instance: masakari
+      app.kubernetes.io/name: masakari
+  policyTypes:
+    - Egress
+---
 # kubernetes:policy/v1:PodDisruptionBudget masakari-chart/PodDisruptionBudget/openstack/masakari-api
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -2864,7 +3710,7 @@ metadata:
   name: masakari-jobs
   namespace: openstack
 spec:
-  minAvailable: 2
+  minAvailable: 3
   selector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -2872,6 +3718,7 @@ spec:
         values:
           - db-sync
           - register
+          - upgrade-check
     matchLabels:
       app.kubernetes.io/instance: masakari
       app.kubernetes.io/name: masakari
@@ -2913,6 +3760,49 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: masakari-hostmonitor
+    namespace: openstack
+---
+# kubernetes:rbac.authorization.k8s.io/v1:Role masakari-chart/Role/openstack/masakari-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-upgrade-check
+  namespace: openstack
+rules:
+  - apiGroups:
+      - apps
+    resourceNames:
+      - masakari-api
+    resources:
+      - deployments
+    verbs:
+      - get
+---
+# kubernetes:rbac.authorization.k8s.io/v1:RoleBinding masakari-chart/RoleBinding/openstack/masakari-upgrade-check
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: upgrade-check
+    app.kubernetes.io/instance: masakari
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: masakari
+    app.kubernetes.io/part-of: genestack
+  name: masakari-upgrade-check
+  namespace: openstack
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: masakari-upgrade-check
+subjects:
+  - kind: ServiceAccount
+    name: masakari-upgrade-check
     namespace: openstack
 ---
 # kubernetes:core/v1:Secret database-masakari-secret

@@ -76,13 +76,15 @@ spec:
                 secretKeyRef:
                   key: password
                   name: zaqar-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
             - name: DATABASE_PASSWORD
               valueFrom:
                 secretKeyRef:
                   key: password
                   name: zaqar-database
             - name: DATABASE_URL
-              value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4
+              value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: STORE_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -97,7 +99,11 @@ spec:
                 secretKeyRef:
                   key: password
                   name: zaqar-signed-url
-          image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+            - name: INTERNAL_CA_ISSUER
+              value: internal
+          image: ghcr.io/rackerlabs/genestack-images/zaqar:2026.1-latest
           imagePullPolicy: IfNotPresent
           lifecycle:
             preStop:
@@ -149,16 +155,19 @@ spec:
             - mountPath: /etc/zaqar
               name: config
               readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
             - mountPath: /var/lib/zaqar
               name: state
+            - mountPath: /etc/internal-tls
+              name: trust-bundle
         - command:
-            - haproxy
-            - -db
-            - -f
-            - /programs/proxy.cfg
+            - sh
+            - /programs/proxy.sh
           env:
             - name: PORT
               value: "8888"
@@ -166,6 +175,8 @@ spec:
               value: "18888"
             - name: REQUESTS
               value: "2"
+            - name: TLS
+              value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -174,7 +185,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep 5; kill -USR1 1; while kill -0 1; do sleep 1; done
+                  - sh /programs/no-clients.sh 8888; kill -USR1 1; while kill -0 1; do sleep 1; done
           name: proxy
           ports:
             - containerPort: 8888
@@ -184,7 +195,7 @@ spec:
               port: api
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 5m
               memory: 16Mi
@@ -200,7 +211,105 @@ spec:
             - mountPath: /programs
               name: programs
               readOnly: true
+            - mountPath: /etc/certificate
+              name: certificate
+              readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - sh
+            - -c
+            - |
+              set -eu
+              bundle=$1 python=$2
+              shift 2
+              public=/etc/ssl/certs/ca-certificates.crt
+              [ -s "$public" ] || public=$("$python" -m certifi)
+              for file in "$public" "$@"; do
+                if [ -s "$file" ]; then cat "$file" && echo; fi
+              done >"$bundle"
+            - trust-bundle
+            - /etc/internal-tls/ca.crt
+            - /var/lib/openstack/bin/python
+            - /etc/internal-ca/ca.crt
+          env:
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+            - name: OS_TRUSTEE__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-keystone
+            - name: OS_OSLO_POLICY__POLICY_FILE
+              value: policy.yaml
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-database
+            - name: DATABASE_URL
+              value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: STORE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-store
+            - name: STORE_URL
+              value: redis://:$(STORE_PASSWORD)@zaqar-sentinel-0.openstack.svc:26379,zaqar-sentinel-1.openstack.svc:26379,zaqar-sentinel-2.openstack.svc:26379?socket_timeout=5&master=primary
+            - name: PYTHONPATH
+              value: /programs
+            - name: OS_SIGNED_URL__SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: zaqar-signed-url
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+            - name: INTERNAL_CA_ISSUER
+              value: internal
+          image: ghcr.io/rackerlabs/genestack-images/zaqar:2026.1-latest
+          imagePullPolicy: IfNotPresent
+          name: trust-bundle
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 200m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/zaqar
+              name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-ca
+              name: internal-tls
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/zaqar
+              name: state
+            - mountPath: /etc/internal-tls
+              name: trust-bundle
       securityContext:
         fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
@@ -246,18 +355,35 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: certificate
+          secret:
+            defaultMode: 288
+            secretName: zaqar-tls
         - name: config
           projected:
             sources:
               - configMap:
-                  name: zaqar-conf-ca041c0b7818
+                  name: zaqar-conf-53e6d0e97c19
+              - configMap:
+                  name: zaqar-policy-yaml-52b66da28b1e
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: zaqar-api-programs-9d944f6ec6f2
+                  name: zaqar-api-programs-24bbbd727695
         - emptyDir: {}
           name: state
+        - emptyDir:
+            sizeLimit: 16Mi
+          name: trust-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
 ---
 # kubernetes:apps/v1:StatefulSet zaqar-chart/StatefulSet/openstack/zaqar-sentinel
 apiVersion: apps/v1
@@ -359,8 +485,14 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
             - mountPath: /var/lib/zaqar
               name: elections
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -397,6 +529,14 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -516,6 +656,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /var/lib/zaqar
               name: messages
             - mountPath: /programs
@@ -554,6 +700,14 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -658,7 +812,7 @@ spec:
                       key: password
                       name: zaqar-database
                 - name: DATABASE_URL
-                  value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4
+                  value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: STORE_PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -666,7 +820,9 @@ spec:
                       name: zaqar-store
                 - name: STORE_URL
                   value: redis://:$(STORE_PASSWORD)@zaqar-sentinel-0.openstack.svc:26379,zaqar-sentinel-1.openstack.svc:26379,zaqar-sentinel-2.openstack.svc:26379?socket_timeout=5&master=primary
-              image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: ghcr.io/rackerlabs/genestack-images/zaqar:2026.1-latest
               imagePullPolicy: IfNotPresent
               name: gc
               resources:
@@ -687,6 +843,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/zaqar
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /programs
                   name: programs
@@ -726,7 +888,7 @@ spec:
                       key: password
                       name: zaqar-database
                 - name: DATABASE_URL
-                  value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4
+                  value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
                 - name: STORE_PASSWORD
                   valueFrom:
                     secretKeyRef:
@@ -734,7 +896,9 @@ spec:
                       name: zaqar-store
                 - name: STORE_URL
                   value: redis://:$(STORE_PASSWORD)@zaqar-sentinel-0.openstack.svc:26379,zaqar-sentinel-1.openstack.svc:26379,zaqar-sentinel-2.openstack.svc:26379?socket_timeout=5&master=primary
-              image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+                - name: REQUESTS_CA_BUNDLE
+                  value: /etc/internal-tls/ca.crt
+              image: ghcr.io/rackerlabs/genestack-images/zaqar:2026.1-latest
               imagePullPolicy: IfNotPresent
               name: await-connections
               resources:
@@ -755,6 +919,12 @@ spec:
                   name: tmp
                 - mountPath: /etc/zaqar
                   name: config
+                  readOnly: true
+                - mountPath: /etc/database-tls
+                  name: database-tls
+                  readOnly: true
+                - mountPath: /etc/internal-tls
+                  name: internal-tls
                   readOnly: true
                 - mountPath: /programs
                   name: programs
@@ -787,7 +957,15 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: zaqar-conf-ca041c0b7818
+                      name: zaqar-conf-53e6d0e97c19
+            - name: database-tls
+              secret:
+                defaultMode: 288
+                secretName: database-ca-bundle
+            - name: internal-tls
+              secret:
+                defaultMode: 288
+                secretName: internal-client
             - name: programs
               projected:
                 sources:
@@ -800,7 +978,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job zaqar-chart/Job/openstack/zaqar-db-sync-155f164b12d5
+# kubernetes:batch/v1:Job zaqar-chart/Job/openstack/zaqar-db-sync-acaa6c1941bc
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -812,7 +990,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-db-sync-155f164b12d5
+  name: zaqar-db-sync-acaa6c1941bc
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -866,7 +1044,7 @@ spec:
                   key: password
                   name: zaqar-database
             - name: DATABASE_URL
-              value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4
+              value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: STORE_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -874,7 +1052,9 @@ spec:
                   name: zaqar-store
             - name: STORE_URL
               value: redis://:$(STORE_PASSWORD)@zaqar-sentinel-0.openstack.svc:26379,zaqar-sentinel-1.openstack.svc:26379,zaqar-sentinel-2.openstack.svc:26379?socket_timeout=5&master=primary
-          image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/zaqar:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: db-sync
           resources:
@@ -895,6 +1075,12 @@ spec:
               name: tmp
             - mountPath: /etc/zaqar
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -949,7 +1135,7 @@ spec:
                   key: password
                   name: zaqar-database
             - name: DATABASE_URL
-              value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4
+              value: mysql+pymysql://zaqar:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/zaqar?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: STORE_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -957,7 +1143,9 @@ spec:
                   name: zaqar-store
             - name: STORE_URL
               value: redis://:$(STORE_PASSWORD)@zaqar-sentinel-0.openstack.svc:26379,zaqar-sentinel-1.openstack.svc:26379,zaqar-sentinel-2.openstack.svc:26379?socket_timeout=5&master=primary
-          image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/zaqar:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -978,6 +1166,12 @@ spec:
               name: tmp
             - mountPath: /etc/zaqar
               name: config
+              readOnly: true
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
               readOnly: true
             - mountPath: /programs
               name: programs
@@ -1012,6 +1206,14 @@ spec:
             sources:
               - configMap:
                   name: zaqar-job-config
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
@@ -1020,7 +1222,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:batch/v1:Job zaqar-chart/Job/openstack/zaqar-register-5af85266782c
+# kubernetes:batch/v1:Job zaqar-chart/Job/openstack/zaqar-register-bf19be2e5760
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -1032,7 +1234,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-register-5af85266782c
+  name: zaqar-register-bf19be2e5760
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -1061,7 +1263,7 @@ spec:
             - /programs/registration.json
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1072,7 +1274,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: zaqar-keystone
-          image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/zaqar:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: register
           resources:
@@ -1091,6 +1295,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1122,7 +1332,7 @@ spec:
             - keystone-api.openstack.svc:5000
           env:
             - name: AUTH_URL
-              value: http://keystone-api.openstack.svc:5000/v3
+              value: https://keystone-api.openstack.svc:5000/v3
             - name: ADMIN_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -1133,7 +1343,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: zaqar-keystone
-          image: ghcr.io/rackerlabs/genestack-images/zaqar:2025.1-latest
+            - name: REQUESTS_CA_BUNDLE
+              value: /etc/internal-tls/ca.crt
+          image: ghcr.io/rackerlabs/genestack-images/zaqar:2026.1-latest
           imagePullPolicy: IfNotPresent
           name: await-connections
           resources:
@@ -1152,6 +1364,12 @@ spec:
           volumeMounts:
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/database-tls
+              name: database-tls
+              readOnly: true
+            - mountPath: /etc/internal-tls
+              name: internal-tls
+              readOnly: true
             - mountPath: /programs
               name: programs
               readOnly: true
@@ -1178,15 +1396,54 @@ spec:
       volumes:
         - emptyDir: {}
           name: tmp
+        - name: database-tls
+          secret:
+            defaultMode: 288
+            secretName: database-ca-bundle
+        - name: internal-tls
+          secret:
+            defaultMode: 288
+            secretName: internal-client
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: zaqar-register-programs-d1dbfb310c4b
+                  name: zaqar-register-programs-abcf25ecbfd6
 ---
-# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-9d944f6ec6f2
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-24bbbd727695
 apiVersion: v1
 data:
+  advisories.py: |
+    """Loads the wrappers that close security advisories. releases/advisories/table.ts decides which of them a pod mounts."""
+
+    import importlib
+    from collections.abc import Callable
+    from pathlib import Path
+    from typing import Any
+
+    import wrapt
+
+    Function = Callable[..., Any]
+
+
+    def around(module: str, name: str) -> Callable[[Function], None]:
+        """Replaces a function or method once its module is imported. The wrapper gets the bound original as its first argument.
+
+        A wrapper imports its service's modules only when it is called: they need the configuration, or eventlet's patches, first.
+        """
+
+        def register(wrapper: Function) -> None:
+            def call(original: Function, _instance: Any, arguments: tuple[Any, ...], options: dict[str, Any]) -> Any:
+                return wrapper(original, *arguments, **options)
+
+            wrapt.register_post_import_hook(lambda loaded: wrapt.wrap_function_wrapper(loaded, name, call), module)
+
+        return register
+
+
+    def load() -> None:
+        for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
+            importlib.import_module(path.stem)
   auth_middleware.py: |
     """Patches keystonemiddleware when an API imports it. Under uWSGI, wsgi_loader.py imports this module.
 
@@ -1198,6 +1455,7 @@ data:
     import sys
     from typing import Any
 
+    import advisories
     import wrapt
 
 
@@ -1222,6 +1480,8 @@ data:
             add_audit_filter(module.AuthProtocol)
 
 
+    advisories.load()
+
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
@@ -1238,11 +1498,16 @@ data:
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
     # it speaks none. DIRECT is defined where clients connect to a NodePort, with no gateway in between.
+    #
+    # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
+    # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
+    # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
 
     global
       nbthread 1
-      # More than the limit on requests below, so that a request over the limit is accepted and gets a response.
-      maxconn 600
+      # HAProxy allows two file descriptors for each, and a spooled request takes up to seven.
+      maxconn 6000
+      lua-load /programs/proxy.lua
       log stdout format raw daemon notice
       # Room for a token and many roles in the headers, as uwsgi has.
       tune.bufsize 66560
@@ -1251,15 +1516,30 @@ data:
       # Uploads that have begun are finished.
       hard-stop-after 1h
 
+    # Before the defaults, which are for HTTP.
+    listen spooler
+      mode tcp
+      bind "abns@spool-${PORT}"
+      timeout connect 5s
+      timeout client 10m
+      timeout server 10m
+      timeout server-fin 1s
+      log global
+      filter lua.spool
+      server queue "abns@queue-${PORT}"
+
     defaults
       mode http
       log global
       # A pod that ends would close connections just as clients send the next request on them.
       option httpclose
       option forwardfor if-none
+      # HTTP/2 has bodies with neither Content-Length nor Transfer-Encoding, and any number of requests per connection.
+      option disable-h2-upgrade
       # A request whose client has given up leaves the queue.
       option abortonclose
-      timeout http-request 60s
+      # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
+      timeout http-request 10m
       timeout connect 5s
       # Long, because most clients retry no status by default: docs/load.md.
       timeout queue 240s
@@ -1268,23 +1548,220 @@ data:
       timeout client 1h
       timeout server 1h
 
+    backend spool
+      server spooler "abns@spool-${PORT}"
+
+    backend uploads
+      http-request set-header X-Streamed-Upload true
+      server queue "abns@queue-${PORT}" maxconn "${UPLOAD_REQUESTS-1}"
+
     listen api
-      bind :"${PORT}" "${TLS[*]}"
+      # Room for 1,000 slow clients beside a full queue.
+      bind :"${PORT}" maxconn 1500 no-alpn "${TLS[*]}"
+      # Spooled requests and uploads return here.
+      bind "abns@queue-${PORT}" name queue
+      acl returned so_name -m str queue
       # The program writes links as its clients come: to it, all come without TLS.
       http-request set-header X-Forwarded-Proto https if { ssl_fc } !{ req.hdr(X-Forwarded-Proto) -m found }
       .if defined(DIRECT)
       # Only the gateway vets these headers. uWSGI treats - and _ in header names alike.
-      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg
+      http-request del-header ^(forwarded|x[-_]forwarded[-_]for)$ -m reg if !returned
       .endif
+      .if defined(UPLOADS)
+      http-request set-var(txn.detour) str(uploads) if !returned "${UPLOADS[*]}"
+      .endif
+      acl routed so_name -m str queue
+      acl routed var(txn.detour) -m found
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr(Transfer-Encoding) -m found }
+      # This also ends when the buffer is full.
+      http-request wait-for-body time 10m if !routed
+      http-request set-var(txn.received) req.body_len if !routed
+      http-request set-var(txn.detour) str(spool) if !routed { req.hdr_val(Content-Length),sub(txn.received) gt 0 }
       # Overload is 429, the only status that gophercloud retries, except for the clients that retry only 503.
       http-request set-var(txn.retries_503) bool(true) if { req.fhdr(User-Agent) -m sub keystoneauth1 python-ironicclient }
-      http-request set-var(txn.shed) bool(true) if { fe_conn gt 500 }
+      http-request set-var(txn.shed) bool(true) if { be_conn(api) ge 500 }
       http-request deny deny_status 503 if { var(txn.shed) -m found }
       acl overloaded var(txn.shed) -m found
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+  proxy.lua: |
+    -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
+    -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
+    -- HAProxy blocks while Lua accesses a file, which is short because the file is in the page cache.
+    --
+    -- A service with core.tcp() would be simpler, but in HAProxy 3.0.11 such a socket stalls once its buffer was full.
+
+    local MiB = 1024 * 1024
+    -- The bodies are stored before the API authenticates their clients, who must not be able to fill the node's disk.
+    local MAX_REQUEST = 128 * MiB
+    local MAX_STORED = 1024 * MiB
+    -- A request up to this size is accepted even if large ones have used up MAX_STORED.
+    local SMALL_REQUEST = MiB
+    -- Less than tune.bufsize.
+    local PIECE = 60 * 1024
+    -- Milliseconds.
+    local HOUR = 3600 * 1000
+
+    local function response(status, text, headers)
+      return ("HTTP/1.1 %s\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n%s\r\n%s"):format(status, #text, headers, text)
+    end
+
+    local TOO_LARGE = response("413 Content Too Large", "The request is larger than 128 MiB.\n", "")
+    local FULL = response("503 Service Unavailable", "Too many large requests are arriving.\n", "Retry-After: 10\r\n")
+
+    local stored = 0
+
+    local Spool = { id = "spool" }
+    Spool.__index = Spool
+
+    function Spool.new()
+      -- `expected` is the number of bytes before the next line, or before the end of a body with a Content-Length.
+      return setmetatable({ file = assert(io.tmpfile()), size = 0, part = "headers", line = "", expected = 0, delay = 1 }, Spool)
+    end
+
+    function Spool:release()
+      if self.file then
+        self.file:close()
+        self.file = nil
+        stored = stored - self.size
+      end
+    end
+
+    -- For a stream that ends without end_analyze.
+    Spool.__gc = Spool.release
+
+    function Spool:is_complete()
+      return self.part == "last" and self.expected == 0
+    end
+
+    function Spool:parse_line(line)
+      if self.part == "chunk" then
+        local size = tonumber(line:match("^%x+"), 16)
+        if size == 0 then self.part = "trailers" else self.expected = size + #"\r\n" end
+      elseif line ~= "\r\n" then
+        self.length = self.length or tonumber(line:match("^content%-length: (%d+)"))
+      elseif self.part == "trailers" then
+        self.part = "last"
+      else
+        self.part = self.length and "last" or "chunk"
+        self.expected = self.length or 0
+      end
+    end
+
+    -- Follows the framing, to find the end of the request.
+    function Spool:parse(data)
+      local position = 1
+      while position <= #data do
+        local last
+        if self.expected > 0 then
+          last = math.min(#data, position + self.expected - 1)
+          self.expected = self.expected - (last - position + 1)
+        else
+          local newline = data:find("\n", position, true)
+          last = newline or #data
+          self.line = self.line .. data:sub(position, last)
+          if newline then
+            self:parse_line(self.line)
+            self.line = ""
+          end
+        end
+        position = last + 1
+      end
+    end
+
+    -- Returns a response if the request is refused.
+    function Spool:append(data)
+      self:parse(data)
+      if self.expected > MAX_REQUEST - self.size - #data then return TOO_LARGE end
+      if self.size > SMALL_REQUEST and stored > MAX_STORED then return FULL end
+      if not self.file:write(data) then return FULL end
+      self.size = self.size + #data
+      stored = stored + #data
+      if self:is_complete() and not self.file:seek("set") then return FULL end
+    end
+
+    function Spool:receive(txn, channel)
+      if channel:input() == 0 then return end
+      local refusal = self.file and self:append(channel:data())
+      channel:remove(0, channel:input())
+      if refusal then
+        self:release()
+        txn.res:send(refusal)
+      end
+    end
+
+    -- Returns the number of bytes to forward. HAProxy does not call a filter when the queue has taken them, so this polls.
+    function Spool:replay(channel)
+      -- The client has gone, or has had an early response.
+      if not channel:may_recv() then
+        self:release()
+        return channel:input()
+      end
+      if channel:output() > 0 then
+        self.delay = math.min(2 * self.delay, 100)
+        return 0
+      end
+      local piece = self.file:read(PIECE)
+      if not piece then
+        self:release()
+        return channel:input()
+      end
+      assert(channel:insert(piece, channel:input()) == #piece)
+      self.delay = 1
+      -- One byte stays, because HAProxy frees an empty buffer, and a filter cannot allocate one.
+      return channel:input() - 1
+    end
+
+    function Spool:start_analyze(_, channel)
+      if not channel:is_resp() then filter.register_data_filter(self, channel) end
+    end
+
+    function Spool:tcp_payload(txn, channel)
+      if not self:is_complete() then self:receive(txn, channel) end
+      local count = self:is_complete() and self.file and self:replay(channel) or 0
+      -- Always a new time, because HAProxy spins on one that has passed.
+      filter.wake_time(self:is_complete() and self.file and self.delay or HOUR)
+      return count
+    end
+
+    function Spool:end_analyze(_, channel)
+      if not channel:is_resp() then self:release() end
+    end
+
+    core.register_filter("spool", Spool, function(class) return class end)
+  proxy.sh: |
+    #!/bin/sh
+    # Runs HAProxy, and reloads it when its certificate changes, which keeps its connections open.
+    # https://docs.haproxy.org/3.0/management.html#4
+    set -eu
+
+    certificate() { cksum </etc/certificate/tls.crt; }
+
+    known=$(certificate)
+    # Not with exec: the loop below would be a child of HAProxy's master, which exits only after all of its children.
+    haproxy -W -db -f /programs/proxy.cfg &
+    haproxy=$!
+
+    while sleep 60; do
+      found=$(certificate)
+      if [ "$found" != "$known" ]; then
+        known=$found
+        kill -USR2 "$haproxy"
+      fi
+    done &
+
+    trap 'interrupted=true; kill -USR1 "$haproxy" || true' USR1
+    trap 'interrupted=true; kill -TERM "$haproxy" || true' TERM
+    # A trapped signal ends wait, too.
+    interrupted=true
+    while "$interrupted"; do
+      interrupted=false status=0
+      wait "$haproxy" || status=$?
+    done
+    exit "$status"
   wsgi_loader.py: |
     """Loads an API under uWSGI, and gives it chunked request bodies as if they had a Content-Length.
 
@@ -1418,10 +1895,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-api-programs-9d944f6ec6f2
+  name: zaqar-api-programs-24bbbd727695
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-conf-ca041c0b7818
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-conf-53e6d0e97c19
 apiVersion: v1
 data:
   zaqar.conf: |
@@ -1431,7 +1908,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = zaqar
     user_domain_name = service
     project_name = service
@@ -1441,18 +1918,20 @@ data:
     interface = internal
     service_type = messaging
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [trustee]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = zaqar
     user_domain_name = service
+    cafile = /etc/internal-tls/ca.crt
 
     [drivers]
     management_store = sqlalchemy
@@ -1469,7 +1948,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-conf-ca041c0b7818
+  name: zaqar-conf-53e6d0e97c19
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-gc-programs-81454f58560b
@@ -1527,7 +2006,7 @@ data:
 
     [keystone_authtoken]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = zaqar
     user_domain_name = service
     project_name = service
@@ -1537,18 +2016,20 @@ data:
     interface = internal
     service_type = messaging
     http_connect_timeout = 8
-    memcached_servers = cache-0.cache.openstack.svc:11211,cache-1.cache.openstack.svc:11211,cache-2.cache.openstack.svc:11211
+    memcached_servers = cache-proxy.openstack.svc:11211,cache-proxy.openstack.svc:11212,cache-proxy.openstack.svc:11213
     memcache_pool_dead_retry = 30
     memcache_pool_socket_timeout = 1
     memcache_security_strategy = ENCRYPT
     service_token_roles = service
     service_token_roles_required = true
+    cafile = /etc/internal-tls/ca.crt
 
     [trustee]
     auth_type = password
-    auth_url = http://keystone-api.openstack.svc:5000/v3
+    auth_url = https://keystone-api.openstack.svc:5000/v3
     username = zaqar
     user_domain_name = service
+    cafile = /etc/internal-tls/ca.crt
 
     [drivers]
     management_store = sqlalchemy
@@ -1567,7 +2048,42 @@ metadata:
   name: zaqar-job-config
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-register-programs-d1dbfb310c4b
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-policy-yaml-52b66da28b1e
+apiVersion: v1
+data:
+  policy.yaml: |
+    claims:create: role:member or role:heat_stack_user or user:None
+    claims:delete: role:member or role:heat_stack_user or user:None
+    claims:update: role:member or role:heat_stack_user or user:None
+    messages:create: role:member or role:heat_stack_user or user:None
+    messages:delete: role:member or role:heat_stack_user or user:None
+    messages:delete_all: role:member or role:heat_stack_user or user:None
+    queues:create: role:member or role:heat_stack_user or user:None
+    queues:delete: role:member or role:heat_stack_user or user:None
+    queues:purge: role:member or role:heat_stack_user or user:None
+    queues:share: role:member or role:heat_stack_user or user:None
+    queues:update: role:member or role:heat_stack_user or user:None
+    subscription:confirm: role:member or role:heat_stack_user or user:None
+    subscription:create: role:member or role:heat_stack_user or user:None
+    subscription:delete: role:member or role:heat_stack_user or user:None
+    subscription:update: role:member or role:heat_stack_user or user:None
+    topics:create: role:member or role:heat_stack_user or user:None
+    topics:delete: role:member or role:heat_stack_user or user:None
+    topics:purge: role:member or role:heat_stack_user or user:None
+    topics:update: role:member or role:heat_stack_user or user:None
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: zaqar
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: zaqar
+    app.kubernetes.io/part-of: genestack
+  name: zaqar-policy-yaml-52b66da28b1e
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-register-programs-abcf25ecbfd6
 apiVersion: v1
 data:
   administrator.py: |
@@ -1855,8 +2371,8 @@ data:
           "name": "zaqar",
           "endpoints": {
             "public": "https://messaging.cloud.example.org",
-            "internal": "http://zaqar-api.openstack.svc:8888",
-            "admin": "http://zaqar-api.openstack.svc:8888"
+            "internal": "https://zaqar-api.openstack.svc:8888",
+            "admin": "https://zaqar-api.openstack.svc:8888"
           }
         }
       ]
@@ -1870,7 +2386,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-register-programs-d1dbfb310c4b
+  name: zaqar-register-programs-abcf25ecbfd6
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-sh-2f95c1f9896c
@@ -2303,6 +2819,20 @@ spec:
               kubernetes.io/metadata.name: openstack
     - ports:
         - port: 11211
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11212
+          protocol: TCP
+      to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openstack
+    - ports:
+        - port: 11213
           protocol: TCP
       to:
         - namespaceSelector:

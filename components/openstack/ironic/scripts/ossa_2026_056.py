@@ -9,7 +9,7 @@ from advisories import Function, around
 
 
 @around("ironic.api.controllers.v1.ramdisk", "config")
-def hide_token(config: Function, token: str | None, *arguments: Any) -> dict[str, Any]:
+def hide_token(config: Function, issued: str | None, *arguments: Any) -> dict[str, Any]:
     from ironic.api.controllers.v1.utils import allow_agent_token
 
-    return config(token if allow_agent_token() else None, *arguments)
+    return config(issued if allow_agent_token() else None, *arguments)
