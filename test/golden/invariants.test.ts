@@ -104,7 +104,8 @@ for (const stack of stacks) {
   });
 
   test(`${stack}: only pods with a role of their own get a token`, () => {
-    const bound = ofKind("RoleBinding").map(({ subjects }) => subjects[0].name);
+    const bindings = [...ofKind("RoleBinding"), ...ofKind("ClusterRoleBinding")];
+    const bound = bindings.map(({ subjects }) => subjects[0].name);
     assert.ok(bound.length > 0);
     for (const { title, spec } of pods) {
       assert.equal(spec.automountServiceAccountToken, bound.includes(spec.serviceAccountName), title);
@@ -144,7 +145,10 @@ for (const stack of stacks) {
   test(`${stack}: what takes its work from the queue, where nobody finds it again, waits minutes for its database`, () => {
     const consumers = workloads.filter(({ spec: { containers } }) => {
       const [{ readinessProbe, env }] = containers;
-      return /connected\.py/.test(readinessProbe.exec?.command) && /DATABASE/.test(JSON.stringify(env));
+      return (
+        /connected\.py,ready,queue\./.test(readinessProbe.exec?.command) &&
+        /DATABASE/.test(JSON.stringify(env))
+      );
     });
     assert.ok(consumers.length > 0);
     for (const { title, spec } of consumers) {
@@ -209,7 +213,7 @@ for (const stack of stacks) {
   });
 
   /** Stateless, but for these. */
-  const notScaled = ["ovn-northd"];
+  const notScaled = ["neutron-maintenance", "neutron-periodic", "nova-scale-down-guard", "ovn-northd"];
 
   test(`${stack}: a stateless workload has an autoscaler, everything else runs as often as is said`, () => {
     for (const { title, object } of counted) {
@@ -316,6 +320,8 @@ for (const stack of stacks) {
     // cert-manager creates these.
     for (const { kind, spec } of goldenObjects(stack))
       if (kind === "Certificate") there.add(`Secret/${spec.secretName}`);
+    // mariadb-operator creates this one.
+    there.add("Secret/database-ca-bundle");
     for (const { title, spec, containers } of pods) {
       const volumes = spec.volumes.flatMap(({ secret, persistentVolumeClaim, projected }: any) => [
         ...(secret ? [`Secret/${secret.secretName}`] : []),
@@ -343,7 +349,7 @@ for (const stack of stacks) {
 
   // Others than Keystone's own Jobs have done what they needed the administrator's password for.
   test(`${stack}: pods carry the versions of the passwords that they read`, () => {
-    const secrets = ofKind("Secret").filter(({ stringData }) => stringData);
+    const secrets = goldenObjects(stack).filter(({ kind, stringData }) => kind === "Secret" && stringData);
     for (const { title, object, labels, annotations, containers } of pods) {
       const read = secrets
         .map(({ metadata }) => metadata.name)

@@ -20,6 +20,10 @@ const settingsOf = (imageRegistry: string, imageRegistryLogin: object = login) =
 const podless = [
   ...["Database", "Grant", "Permission", "Policy", "User", "Vhost"],
   ...["Certificate", "ClientTrafficPolicy", "BackendTrafficPolicy", "GatewayClass", "HTTPRoute", "Issuer"],
+  "ClusterIssuer",
+  "PodMonitor",
+  "Probe",
+  "PrometheusRule",
   // The configuration of Envoy Gateway describes its pods.
   "Gateway",
 ];

@@ -61,7 +61,10 @@ test("The stack of several nodes names the store as it is, with the Secret that 
 
 test("The namespace of the Secret is that of the cloud", () => {
   const namespace = objectsFor(credentials)[0];
-  assert.deepEqual(namespace, read("test/golden/base/openstack.yaml"));
+  const ofCloud = read("test/golden/base/openstack.yaml");
+  // Only an update records the shipped release there.
+  delete ofCloud.metadata.annotations;
+  assert.deepEqual(namespace, ofCloud);
 });
 
 test("A store that a kill of its starter has left is known by its folder", async () => {
