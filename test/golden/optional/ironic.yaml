@@ -288,7 +288,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-api-programs-4f552c4b8f10
+                  name: ironic-api-programs-927478fb234e
         - emptyDir: {}
           name: state
 ---
@@ -1431,7 +1431,7 @@ spec:
               - configMap:
                   name: ironic-register-programs-8df749b7308d
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-4f552c4b8f10
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-927478fb234e
 apiVersion: v1
 data:
   advisories.py: |
@@ -1609,10 +1609,10 @@ data:
 
 
     @around("ironic.api.controllers.v1.ramdisk", "config")
-    def hide_token(config: Function, token: str | None, *arguments: Any) -> dict[str, Any]:
+    def hide_token(config: Function, issued: str | None, *arguments: Any) -> dict[str, Any]:
         from ironic.api.controllers.v1.utils import allow_agent_token
 
-        return config(token if allow_agent_token() else None, *arguments)
+        return config(issued if allow_agent_token() else None, *arguments)
   proxy.cfg: |
     # Requests wait here until the program has room for them: in the program each would hold a thread, and connections to the
     # database that another one needs to finish. PORT, PROGRAM_PORT and REQUESTS are those of the workload; TLS is empty where
@@ -1975,7 +1975,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-api-programs-4f552c4b8f10
+  name: ironic-api-programs-927478fb234e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-conf-6cb35b5a0475
