@@ -28,7 +28,7 @@ async function createNode(
   return { uuid, path };
 }
 
-/** Skips the workflow that would lead there, which needs a machine. */
+/** Sets the state in the database, because the workflow that reaches it needs a real machine. */
 const setProvisionState = (uuid: string, state: string): Promise<string> =>
   sql(`UPDATE ironic.nodes SET provision_state = '${state}' WHERE uuid = '${uuid}'`);
 
