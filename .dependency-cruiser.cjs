@@ -1,4 +1,4 @@
-/** A layer may import those before it. docs/source.md explains each. */
+/** A layer may import those before it. docs/develop/source.md explains each. */
 const layers = {
   lib: "lib/",
   releases: "releases/",

@@ -35,7 +35,7 @@ config:
     description: Whether connections between the services, and to MariaDB, RabbitMQ and memcached, use TLS. To use an existing ClusterIssuer, set issuer to its name.
     default: {}
   genestack:nodeCertificates:
-    description: Whether each node has its own certificates for libvirt and OVN, and OVN enforces RBAC. Before you change it on a running cloud, read docs/security.md.
+    description: Whether each node has its own certificates for libvirt and OVN, and OVN enforces RBAC. Before you change it on a running cloud, read docs/reference/security.md.
     default: "false"
   genestack:audit:
     description: Whether the APIs write CADF audit events to their logs.

@@ -44,7 +44,7 @@ internalTls:
   whole: true
   example: { issuer: corp }
 nodeCertificates:
-  description: Whether each node has its own certificates for libvirt and OVN, and OVN enforces RBAC. Before you change it on a running cloud, read docs/security.md.
+  description: Whether each node has its own certificates for libvirt and OVN, and OVN enforces RBAC. Before you change it on a running cloud, read docs/reference/security.md.
   type: boolean
   alsoAccepts: { type: boolean }
   example: true
@@ -369,9 +369,9 @@ monitoring.storage.size:
   description: Volume size of each Prometheus.
   example: 50Gi
 monitoring.runbookUrl:
-  description: Where your copy of docs/troubleshooting.md is published. Alerts link to its sections.
-  default: "`docs/troubleshooting.md`"
-  example: https://git.example.org/cloud/blob/main/docs/troubleshooting.md
+  description: Where your copy of docs/recover/troubleshooting.md is published. Alerts link to its sections.
+  default: "`docs/recover/troubleshooting.md`"
+  example: https://git.example.org/cloud/blob/main/docs/recover/troubleshooting.md
 monitoring.grafanaNamespace:
   description: Namespace of your Grafana, whose pods may then connect to Prometheus.
   example: monitoring

@@ -15,7 +15,7 @@ export function addBackupCommands(program: CliCommand): void {
       "Restore a cloud from a backup",
       "Asks for confirmation, backs up the current data, and restores the databases and their encryption keys.",
       "If the stack has changed since the backup, it previews and runs `pulumi up`.",
-      "On an empty cluster it deploys the cloud first. See docs/restore.md.",
+      "On an empty cluster it deploys the cloud first. See docs/recover/restore.md.",
     )
     .argument(
       "[backup]",
@@ -35,7 +35,7 @@ export function addBackupCommands(program: CliCommand): void {
       "Return a stack to an earlier update",
       "Previews, asks for confirmation, writes the settings of that update to the stack file, and runs `pulumi up`.",
       "If the older releases cannot read the current database schemas, it restores the last backup that they can read.",
-      "See docs/restore.md.",
+      "See docs/recover/restore.md.",
     )
     .argument("<number>", "The update's number in `genestack history`")
     .stackOption()

@@ -8,7 +8,7 @@ export function addNodeCommands(program: CliCommand): void {
     .command("node")
     .explain(
       "Maintain a compute or network node",
-      "Each command needs only the kubeconfig, shows its plan first, and continues if you run it again. See docs/node-maintenance.md.",
+      "Each command needs only the kubeconfig, shows its plan first, and continues if you run it again. See docs/operate/node-maintenance.md.",
     );
   const subcommand = (name: "drain" | "undrain" | "remove", summary: string): CliCommand =>
     node

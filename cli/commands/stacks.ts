@@ -36,7 +36,7 @@ export function addStackCommands(program: CliCommand): void {
     .explain(
       "Test the running cloud as a user",
       "In a temporary project, calls every service, boots an instance and attaches a volume, then cleans up.",
-      "Needs only the kubeconfig. Exits with 1 if a step fails. See docs/verify.md.",
+      "Needs only the kubeconfig. Exits with 1 if a step fails. See docs/operate/verify.md.",
     )
     .option("--internal", "Use the internal endpoints instead of the public ones")
     .option("--cacert <file>", "Also trust this CA certificate")
@@ -67,7 +67,7 @@ export function addStackCommands(program: CliCommand): void {
       "List or apply the steps to a newer OpenStack release",
       "Without --apply it only prints the steps, each with its plan, and needs no cluster.",
       "With --apply it runs them, each after a backup and followed by a health check. Run it again to continue after a failure.",
-      "See docs/upgrade-openstack.md.",
+      "See docs/operate/upgrade-openstack.md.",
     )
     .argument("<release>", "The target release, such as 2025.1")
     .stackOption()

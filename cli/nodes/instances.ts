@@ -3,7 +3,7 @@ import type { NodeState } from "./inspect";
 import type { Host, Instance, OpenStack } from "./openstack";
 import type { Plan } from "./plan";
 
-const downSection = "docs/node-maintenance.md#a-node-that-is-down";
+const downSection = "docs/operate/node-maintenance.md#a-node-that-is-down";
 
 /** Users choose the names, so they are quoted and their control characters escaped. */
 const describe = ({ id, name, status, step, blocker }: Instance): string =>

@@ -33,7 +33,7 @@ export async function lvmBackends(node: string): Promise<string[]> {
   return pods.flatMap(({ metadata, spec }) => lvmBackendOf(metadata.name, spec) ?? []);
 }
 
-export const waitFor = waiter("see docs/node-maintenance.md, and run the command again to continue");
+export const waitFor = waiter("see docs/operate/node-maintenance.md, and run the command again to continue");
 
 /** @param daemonSets default: all that have a pod on the node */
 export const waitUntilReady = (node: string, daemonSets?: string[]): Promise<void> =>

@@ -22,8 +22,8 @@ FIXES = {
     "SUSPENDED": "resume it",
     "VERIFY_RESIZE": "confirm or revert its resize",
 }
-KEYS_SECTION = "docs/node-maintenance.md#encrypted-volumes-and-vtpms"
-AFFINITY_SECTION = "docs/node-maintenance.md#affinity-groups"
+KEYS_SECTION = "docs/operate/node-maintenance.md#encrypted-volumes-and-vtpms"
+AFFINITY_SECTION = "docs/operate/node-maintenance.md#affinity-groups"
 
 
 class Host:

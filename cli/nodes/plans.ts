@@ -82,7 +82,7 @@ export const removePlan: Planner = (node, openstack) => {
 };
 
 const describeStale = ({ id, instance, status }: Host["staleMigrations"][number]): string =>
-  `migration ${id} of instance ${instance} is still "${status}" in Nova; see docs/node-maintenance.md#remove-a-node`;
+  `migration ${id} of instance ${instance} is still "${status}" in Nova; see docs/operate/node-maintenance.md#remove-a-node`;
 
 const describeSoftDeleted = (id: string): string =>
   `instance ${id} (SOFT_DELETED): restore it, or delete it with --force`;
@@ -104,7 +104,7 @@ const volumePlan = ({ lvmBackends }: NodeState): Partial<Plan> => ({
   warnings: lvmBackends.map(
     (backend) =>
       `the volumes of Cinder's LVM backend ${backend} stay on this node, and their instances get I/O errors while it is down; ` +
-      "see docs/node-maintenance.md#lvm-backends",
+      "see docs/operate/node-maintenance.md#lvm-backends",
   ),
 });
 

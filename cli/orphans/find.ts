@@ -146,7 +146,7 @@ function orphanedInstances(records: Records, domains: Domain[]): Orphan[] {
   const whyKeep = (domain: Domain): string | undefined => {
     const { id, created } = domain;
     if (records.ids.has(id))
-      return `Nova has it on ${records.hosts[id] ?? "no node"}; see docs/orphans.md#moved-instances`;
+      return `Nova has it on ${records.hosts[id] ?? "no node"}; see docs/recover/orphans.md#moved-instances`;
     if (created === null) return "not created by this cloud's Nova";
     if (created < records.created) return predates;
     return isMigrating(domain) ? "a migration or another job is in progress" : undefined;

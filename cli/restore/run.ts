@@ -123,7 +123,7 @@ async function announceMove(target: Target, services?: string[]): Promise<void> 
   if ((await settingsOf(stack)).backup.target?.type !== "s3")
     throw new UserError(what, {
       why: "its backups are in a volume of the previous cluster",
-      remedy: "check KUBECONFIG. To move the cloud without its data, see docs/clusters.md",
+      remedy: "check KUBECONFIG. To move the cloud without its data, see docs/configure/clusters.md",
     });
   console.log(
     `The cloud of stack "${stack}" moves to cluster "${context}", with the same passwords. ` +
@@ -147,7 +147,9 @@ async function announceRestore(
   console.log(await lossSince(schedule, moment, services));
   console.log("The contents of images, volumes and instances stay as they are. Affected services restart.");
   if (!services)
-    console.log("Running resources can be affected; see docs/restore.md#effects-on-running-resources.");
+    console.log(
+      "Running resources can be affected; see docs/recover/restore.md#effects-on-running-resources.",
+    );
   return { point: moment, backup, services };
 }
 

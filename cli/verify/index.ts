@@ -48,7 +48,7 @@ export async function verify(options: VerifyOptions): Promise<number> {
   const failed = steps.filter(({ result }) => result === "failed").map(({ step }) => step);
   throw new UserError("verification failed", {
     why: failed.join(", ") || "its pod ended early",
-    remedy: "see docs/verify.md",
+    remedy: "see docs/operate/verify.md",
   });
 }
 

@@ -153,7 +153,7 @@ async function awaitRollout(workload: KubeObject, timeout: string, flags: string
   } catch (error) {
     throw new UserError(`the rollout of ${name} did not finish`, {
       why: (error as { stderr?: string }).stderr?.trim() || messageOf(error),
-      remedy: `read its pods' events and logs. Correct the settings, or wait for \`kubectl ${status.join(" ")}\`, before you update again; see docs/operations.md#follow-an-update`,
+      remedy: `read its pods' events and logs. Correct the settings, or wait for \`kubectl ${status.join(" ")}\`, before you update again; see docs/operate/updates.md#follow-an-update`,
     });
   }
 }

@@ -47,6 +47,6 @@ export function otherClusterError(
       "(a cluster is named by the UID of its namespace kube-system). Nothing was changed",
     remedy:
       "select the right cluster with KUBECONFIG or `kubectl config use-context`. To move the cloud to this cluster, run " +
-      `\`pulumi config set genestack:moveToCluster ${live.cluster}\`, then \`${moveCommand}\` (docs/clusters.md)`,
+      `\`pulumi config set genestack:moveToCluster ${live.cluster}\`, then \`${moveCommand}\` (docs/configure/clusters.md)`,
   });
 }

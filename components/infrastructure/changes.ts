@@ -98,7 +98,7 @@ function oneOrSeveral(before: number, after: number): Impossible[] {
       why: "Galera and standalone MariaDB use different data directories, so the database would start empty",
       remedy:
         `set genestack:database.replicas to ${before}, ` +
-        "or move the data as described in docs/database.md",
+        "or move the data as described in docs/operate/database.md",
     },
   ];
 }

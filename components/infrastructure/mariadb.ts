@@ -110,7 +110,7 @@ function server(name: string, args: DatabaseArgs): KubeObject {
       service: { type: "ClusterIP" },
       metrics: { enabled: false },
       // The operator sends the passwords that it sets over it. Its certificates are made anew every 60 days, for which the
-      // servers start again: docs/database.md says how to choose the time.
+      // servers start again: docs/operate/database.md says how to choose the time.
       tls: { enabled: true },
       ...(args.priorityClassName ? { priorityClassName: args.priorityClassName } : {}),
       ...(args.replicas > 1

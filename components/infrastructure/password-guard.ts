@@ -18,7 +18,7 @@ export function checkAccountsCanChange(live: KubeObject[]): void {
     if (ready > 0 && ready < replicas)
       throw new UserError("a database password cannot be created or rotated now", {
         why: `only ${ready} of ${replicas} MariaDB nodes are ready, and its operator changes no account until all are`,
-        remedy: "wait for the node, or replace it as described in docs/lost-nodes.md",
+        remedy: "wait for the node, or replace it as described in docs/recover/lost-nodes.md",
       });
   }
 }

@@ -45,7 +45,7 @@ export const pullImages =
   ({ type, props, opts }) => {
     if (!type.startsWith("kubernetes:") || props.kind === undefined) return undefined;
     const object = props as KubeObject;
-    // Mariadb-operator refuses another list for what is there. docs/images.md says what a database does without it.
+    // Mariadb-operator refuses another list for what is there. docs/configure/images.md says what a database does without it.
     const fixed = groupOf(object) === mariadbGroup ? ["spec.imagePullSecrets"] : [];
     return {
       props: imageRegistryLogin.username === undefined ? object : withPullSecret(object),

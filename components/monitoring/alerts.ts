@@ -58,7 +58,7 @@ export const alerts = (brokers: number) =>
       seconds: 60,
       severity: "critical",
       summary: "{server} refuses connections, or has left the Galera cluster",
-      remedy: "kubectl logs -n openstack {server}; docs/database.md",
+      remedy: "kubectl logs -n openstack {server}; docs/operate/database.md",
     },
     DatabaseConnectionsHigh: {
       expr: "mysql_global_status_threads_connected > 0.85 * mysql_global_variables_max_connections",
@@ -161,7 +161,7 @@ export const alerts = (brokers: number) =>
       seconds: 30,
       severity: "warning",
       summary: "The certificate of {service} expires in less than 14 days",
-      remedy: "kubectl describe certificates -n openstack; docs/tls.md",
+      remedy: "kubectl describe certificates -n openstack; docs/configure/tls.md",
     },
     VolumeFillingUp: {
       // Prometheus fills 80 % of its volume's size by design, which is 86 % of what ext4 leaves to users.
@@ -171,7 +171,7 @@ export const alerts = (brokers: number) =>
       seconds: 0,
       severity: "warning",
       summary: "The volume {persistentvolumeclaim} is more than 85 % full",
-      remedy: "expand it; docs/storage.md",
+      remedy: "expand it; docs/configure/storage.md",
     },
     DaemonSetWithoutPods: {
       expr: `max by (namespace, daemonset) (kube_daemonset_status_number_ready == 0
@@ -197,7 +197,7 @@ const template = (text: string): string => text.replaceAll(/\{(\w+)\}/g, "{{ $$l
 export function alertRules({
   namespace,
   queue,
-  runbookUrl = "docs/troubleshooting.md",
+  runbookUrl = "docs/recover/troubleshooting.md",
 }: MonitoringArgs): KubeObject {
   const rules = Object.entries(alerts(queue.replicas)).map(
     ([alert, { expr, seconds, severity, summary, remedy }]) => ({

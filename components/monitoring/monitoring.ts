@@ -40,7 +40,7 @@ export interface MonitoringArgs {
   retention: string;
   /** Volume of each Prometheus. */
   storage: Storage;
-  /** The page whose sections alerts link to. Default: docs/troubleshooting.md. */
+  /** The page whose sections alerts link to. Default: docs/recover/troubleshooting.md. */
   runbookUrl?: string;
   /** Where the Grafana runs that may query Prometheus. Default: none may. */
   grafanaNamespace?: string;

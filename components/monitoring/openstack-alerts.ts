@@ -25,7 +25,7 @@ export const openstackAlerts = {
     seconds: 60,
     severity: "warning",
     summary: "More than 85 % of {resource} on the enabled compute nodes is allocated",
-    remedy: "add compute nodes; docs/compute.md",
+    remedy: "add compute nodes; docs/configure/compute.md",
   },
   NetworkAddressesLow: {
     expr: `${networkUsage} > 0.85`,

@@ -26,7 +26,7 @@ export function checkFilledSecrets(
     return [
       {
         what: `the Secret openstack/${name} is ${keys ? "empty" : "missing"}, so new pods that read it cannot start`,
-        remedy: `read docs/credentials.md#recreate-a-deleted-secret, then run \`kubectl delete jobs -n openstack ${names}\` and \`pulumi up --refresh\``,
+        remedy: `read docs/operate/credentials.md#recreate-a-deleted-secret, then run \`kubectl delete jobs -n openstack ${names}\` and \`pulumi up --refresh\``,
         blocks: "every update",
       },
     ];

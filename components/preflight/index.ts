@@ -24,7 +24,7 @@ export type { Finding } from "./finding";
 
 const plainTextWarning =
   "passwords and tokens cross the cluster's network unencrypted\n" +
-  "  fix: set genestack:internalTls, unless the network plugin encrypts; see docs/tls.md#internal-tls";
+  "  fix: set genestack:internalTls, unless the network plugin encrypts; see docs/configure/tls.md#internal-tls";
 
 /**
  * Refuses a cluster on which an update would fail, with all reasons at once, and warns of what the cloud will lack. A

@@ -39,7 +39,7 @@ export async function instanceDiskFindings(
   return [
     {
       what: `instance disks would change from ${location(from)} to ${location(to)}, and ${consequence}`,
-      remedy: `set genestack:ceph.instances.${keep}, or shelve the instances first; see docs/ceph.md#add-ceph-to-a-running-cloud`,
+      remedy: `set genestack:ceph.instances.${keep}, or shelve the instances first; see docs/configure/ceph.md#add-ceph-to-a-running-cloud`,
       blocks: "every update",
     },
   ];

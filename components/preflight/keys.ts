@@ -26,7 +26,7 @@ export function checkKeys(
     return [
       {
         what: `the Secret openstack/${name}, which has the keys of ${names.join(" and ")}, is ${keys ? "empty" : "missing"}`,
-        remedy: "recover it from the backups; see docs/backups.md#recover-a-lost-key",
+        remedy: "recover it from the backups; see docs/operate/backups.md#recover-a-lost-key",
         blocks: "every update",
       },
     ];

@@ -19,7 +19,7 @@ export function checkNewCloud(settings: Settings): Finding[] {
       isMade: backup.target !== undefined || services.length === 0,
       what: "genestack:backup.target, because backups on a volume are lost with the cluster",
       remedy:
-        "set an S3 bucket (docs/backups.md), or accept that risk with " +
+        "set an S3 bucket (docs/operate/backups.md), or accept that risk with " +
         "`pulumi config set --path genestack:backup.target.type volume`",
     },
     {

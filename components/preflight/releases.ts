@@ -41,7 +41,7 @@ function hasTestImage(service: ServiceName, release: string): boolean {
 
 const unmaintainedWarning = (release: string, services: ServiceName[]): string =>
   `OpenStack ${release} no longer gets security fixes (${services.join(", ")})\n` +
-  "  fix: see docs/upgrade-openstack.md#choose-a-release";
+  "  fix: see docs/operate/upgrade-openstack.md#choose-a-release";
 
 const untestedWarning = (release: string, services: ServiceName[]): string =>
   `this project has never run OpenStack ${release} (${services.join(", ")})\n` +
@@ -55,7 +55,7 @@ function advisoryWarnings(settings: Settings): string[] {
     return ids.length > 0 ? [`${service}: ${ids.join(", ")}`] : [];
   });
   const fix =
-    "fix: upgrade, or remove the setting that exposes one; see docs/workarounds.md#security-advisories";
+    "fix: upgrade, or remove the setting that exposes one; see docs/develop/workarounds.md#security-advisories";
   return lines.length > 0 ? [["these security advisories are open", ...lines, fix].join("\n  ")] : [];
 }
 
@@ -76,6 +76,6 @@ function unknownPackageWarnings(settings: Settings): string[] {
   if (services.length === 0) return [];
   return [
     `the package versions in these images are unknown, so they may lack security fixes (${services.join(", ")})\n` +
-      "  fix: run this project's images with genestack:imageRegistry; see docs/images.md",
+      "  fix: run this project's images with genestack:imageRegistry; see docs/configure/images.md",
   ];
 }

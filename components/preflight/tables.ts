@@ -94,7 +94,7 @@ export function checkTables(migrations: Migration[], settings: Settings): Findin
       what: `${service} ${release} cannot read its database schema, which was migrated to ${newer.release}`,
       remedy:
         "use `genestack rollback`, which also restores the earlier schema and data. " +
-        "If no update has succeeded yet, see docs/operations.md#start-over",
+        "If no update has succeeded yet, see docs/operate/updates.md#start-over",
       blocks: "every update",
     };
   });

@@ -40,7 +40,7 @@ export function checkResources(spec: Spec): void {
   if (problems.length > 0)
     throw new UserError("The declared resources cannot be created", {
       why: problems.map((problem) => `\n  - genestack:resources.${problem}`).join(""),
-      remedy: "correct Pulumi.<stack>.yaml; see docs/resources.md",
+      remedy: "correct Pulumi.<stack>.yaml; see docs/configure/declared-resources.md",
     });
 }
 

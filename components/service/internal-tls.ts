@@ -12,7 +12,7 @@ export const authorityFile = `${folders.services}/ca.crt`;
 
 /**
  * The query of a database's URL. The server's certificate has names that are not those of the proxies before it. Its
- * authority is its own, and gives no one else a certificate: https://github.com/mariadb-operator/mariadb-operator/blob/main/docs/tls.md
+ * authority is its own, and gives no one else a certificate: https://github.com/mariadb-operator/mariadb-operator/blob/main/docs/configure/tls.md
  */
 export const databaseTls = `ssl_ca=${folders.database}/ca.crt&ssl_check_hostname=false`;
 

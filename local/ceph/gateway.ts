@@ -11,7 +11,7 @@ import { caBundle, cephFolder, startDaemon, startDaemons } from "./daemons";
 
 const address = `${network.machine}:7480`;
 
-/** As docs/ceph.md lists them. */
+/** As docs/configure/ceph.md lists them. */
 export const keystoneOptions = {
   rgw_keystone_api_version: "3",
   rgw_keystone_admin_user: objectStorageUser,

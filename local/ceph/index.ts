@@ -13,7 +13,7 @@ import { cephRoot } from "./root";
 export const usesLocalCeph = ({ ceph: { monitors = [] } }: Settings): boolean =>
   monitors.some((monitor) => monitor.split(":").includes(network.machine));
 
-/** Starts Ceph, and does what docs/ceph.md asks of its administrator: pools, users and Secrets. */
+/** Starts Ceph, and does what docs/configure/ceph.md asks of its administrator: pools, users and Secrets. */
 export async function startCeph(settings: Settings): Promise<void> {
   await cephRoot();
   await step("start Ceph", async () => {
@@ -34,7 +34,9 @@ export async function startCeph(settings: Settings): Promise<void> {
 /** `genestack local ceph`. */
 export async function cephCommand(command: string[]): Promise<number> {
   if (!pidOf("ceph-mon"))
-    throw new UserError("the local Ceph is not running", { remedy: "see docs/local-cluster.md#ceph" });
+    throw new UserError("the local Ceph is not running", {
+      remedy: "see docs/develop/local-cluster.md#ceph",
+    });
   process.stdout.write(await runInCeph(...command));
   return 0;
 }

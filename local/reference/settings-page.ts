@@ -20,7 +20,7 @@ const introduction = `# Settings reference
 
 In a stack file, each key has the prefix \`genestack:\`, and a dot stands for a nested key: \`database.storage.size\` is
 \`genestack:database: { storage: { size: 100Gi } }\`. \`NAME\` is a name that you choose. "Required" applies only if you set the
-parent key. [Settings](../settings.md) explains patches, OpenStack options and editor completion.`;
+parent key. [Settings](../configure/settings.md) explains patches, OpenStack options and editor completion.`;
 
 /** docs/reference/settings.md */
 export function settingsPage(): string {
@@ -38,7 +38,7 @@ export function settingsPage(): string {
     tableOf(topLevel.filter(({ isLeaf }) => isLeaf)),
     ...groups.flatMap((name) => [`## ${name}`, descriptions[name]!.description, tableOf(under(name))]),
     "## Every service",
-    "The examples are for Nova. [`genestack config explain`](../options.md) describes the options under `config`.",
+    "The examples are for Nova. [`genestack config explain`](../configure/options.md) describes the options under `config`.",
     tableOf(common),
     ...serviceNames.flatMap((name) => serviceSection(name, under(name))),
   ].join("\n\n");

@@ -5,13 +5,13 @@ import { test } from "node:test";
 import { cloneProject } from "../support/checkout";
 import { blocksOf, outputPattern } from "../support/manual";
 
-/* docs/tutorial.md, word for word, in one shell in a fresh clone. A `text` block is the output of the `sh` block before it. */
+/* docs/start/tutorial.md, word for word, in one shell in a fresh clone. A `text` block is the output of the `sh` block before it. */
 
 test("The tutorial's commands succeed and print what it shows", async (context) => {
   const checkout = await cloneProject();
   context.after(checkout.remove);
   const folder = dirname(checkout.folder);
-  const blocks = [...blocksOf("docs/tutorial.md").entries()];
+  const blocks = [...blocksOf("docs/start/tutorial.md").entries()];
   const logOf = (index: number) => `${String(index).padStart(2, "0")}.log`;
   const read = (log: string) => readFileSync(join(folder, log), "utf8");
 

@@ -122,7 +122,7 @@ test("A rollback takes back the rollouts of a killed upgrade, and deletes its ne
 });
 
 const recoverAsDocumented = () =>
-  follow(blockWith("docs/operations.md", "pulumi cancel").replaceAll("--stack base", "--stack aio"));
+  follow(blockWith("docs/operate/updates.md", "pulumi cancel").replaceAll("--stack base", "--stack aio"));
 
 test("The manual's commands revert an update that was killed during a rollout", async () => {
   const before = readFileSync(stackFile);

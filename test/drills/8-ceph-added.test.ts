@@ -20,7 +20,7 @@ import {
 } from "../support/instances";
 import { runInCeph } from "../../local/ceph/daemons";
 
-/* Ceph is added to a running cloud that has an image, an instance and a volume, as docs/ceph.md describes. */
+/* Ceph is added to a running cloud that has an image, an instance and a volume, as docs/configure/ceph.md describes. */
 
 let api: Api;
 let instance: Instance;

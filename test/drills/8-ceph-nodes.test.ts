@@ -81,7 +81,7 @@ test("It is evacuated from a stopped node, with its root disk and its volume", a
   const lost = instance.host;
   const start = Date.now();
   await run("genestack", ["local", "node", "stop", lost.at(-1)!], { timeout: 300 });
-  // The node also ran a third of the control plane, and perhaps the only cinder-volume. See docs/ceph.md.
+  // The node also ran a third of the control plane, and perhaps the only cinder-volume. See docs/configure/ceph.md.
   await run("kubectl", ["taint", "node", lost, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"]);
   await eventually("only its nova-compute is down, and cinder-volume is up", 900, async () => {
     const { services: computes } = await api("compute", "GET /os-services?binary=nova-compute");

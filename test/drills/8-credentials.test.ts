@@ -15,12 +15,12 @@ import { type OwnStore, startOwnStore, useStore } from "../support/object-store"
 import { configure, genestack, skipCheckpoints, storeSecret, takeBackup } from "../support/operator";
 import { addServices } from "../support/services";
 
-/* The rotation of passwords and keys, with the commands of docs/credentials.md. */
+/* The rotation of passwords and keys, with the commands of docs/operate/credentials.md. */
 
 skipCheckpoints();
 
 const step = (text: string) =>
-  blockWith("docs/credentials.md", text).replaceAll("--stack base", "--stack aio");
+  blockWith("docs/operate/credentials.md", text).replaceAll("--stack base", "--stack aio");
 const rotate = (name: string) => follow(step("RandomPassword").replace("NAME", name));
 
 let store: OwnStore;

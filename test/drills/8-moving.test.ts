@@ -153,7 +153,7 @@ test("A compute node is removed, and leaves no rows behind", async () => {
   await eventually("its nova-compute is up", 180, async () =>
     (await openstack<{ Host: string }[]>("compute", "service", "list")).some(({ Host }) => Host === node),
   );
-  const [discover] = blockWith("docs/node-maintenance.md", "--by-service").split("\n");
+  const [discover] = blockWith("docs/operate/node-maintenance.md", "--by-service").split("\n");
   await follow(discover);
   assert.ok(await isUp(node));
 });

@@ -23,7 +23,7 @@ import { openConsole } from "../support/console";
 import { allPodsAreReady } from "../support/ha/cluster";
 import { pythonIn } from "../support/in-pod";
 
-/* A cloud on two nodes with a running instance switches to per-node certificates, as docs/security.md describes. */
+/* A cloud on two nodes with a running instance switches to per-node certificates, as docs/reference/security.md describes. */
 
 const client = (...args: string[]) => run("openstack", args, { timeout: 600 });
 const boot = (name: string) =>

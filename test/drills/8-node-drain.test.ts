@@ -179,7 +179,7 @@ test("A restore does not start a second copy of an instance that has moved since
   await eventually("its old node has given up", 120, async () => (await record()).status === "ERROR");
   assert.deepEqual([await copies(), (await record()).locked], [1, true]);
 
-  const steps = ["virsh", "unlock"].map((text) => blockWith("docs/orphans.md", text));
+  const steps = ["virsh", "unlock"].map((text) => blockWith("docs/recover/orphans.md", text));
   await follow(...steps.map((step) => step.replace("=NODE", `=${host}`).replaceAll("INSTANCE", moved.id)));
 
   await eventually("the reboot has ended", 300, async () => !(await record())["OS-EXT-STS:task_state"]);

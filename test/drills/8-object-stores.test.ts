@@ -55,7 +55,7 @@ let store: OwnStore;
 const deploy = (config: object) =>
   up({ stack: "aio", cluster: "local", overlay: writeOverlay("aio", config) });
 
-const storageManual = (text: string) => blockWith("docs/storage.md", text);
+const storageManual = (text: string) => blockWith("docs/configure/storage.md", text);
 
 before(async () => {
   api = await apiAs();

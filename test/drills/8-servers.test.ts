@@ -3,7 +3,7 @@ import { after, before, test } from "node:test";
 import { attempt, run } from "../../lib/run";
 import { eventually, kubectl, kubectlJson, namespace, openstack } from "../support/cloud";
 
-/* What a server's clients notice while the programs under it are replaced; for docs/failures.md. */
+/* What a server's clients notice while the programs under it are replaced; for docs/reference/failures.md. */
 
 const [interval, seconds] = [0.2, 75];
 let address: string;

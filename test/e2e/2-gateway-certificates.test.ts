@@ -22,7 +22,7 @@ const handshakes = () => statistic("xds_cluster", "envoy_cluster_ssl_handshake")
 
 test("The manual's command renews Envoy Gateway's certificates, and a running proxy connects with them", async () => {
   const before = await expiry();
-  await follow(blockWith("docs/tls.md", "--overwrite"));
+  await follow(blockWith("docs/configure/tls.md", "--overwrite"));
   await eventually("the proxy loads the new certificate", 120, async () => (await expiry()) > before);
 
   const earlier = await handshakes();

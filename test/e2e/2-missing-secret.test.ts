@@ -50,7 +50,7 @@ test("genestack check names each key that is missing or unusable", async () => {
 });
 
 test("The manual's patch for a secret option stops a preview until its Secret exists", async (context) => {
-  const example = blockWith("docs/settings.md", "secretKeyRef");
+  const example = blockWith("docs/configure/settings.md", "secretKeyRef");
   const preview = () => pulumi(["preview"], parse(example));
   const refused = await preview();
   assert.notEqual(refused.code, 0);

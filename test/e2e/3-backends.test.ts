@@ -63,7 +63,7 @@ test("After a rotation of the S3 keys, the manual's command makes the images rea
   await restart(["glance"]);
   // Glance sends its status before it reads the store.
   assert.equal(await download().catch(() => null), null);
-  const code = blockWith("docs/credentials.md", "image_locations");
+  const code = blockWith("docs/operate/credentials.md", "image_locations");
   await run("sh", ["-ec", code.replace("SECRET", objectStore.secret).replace("STORE", "s3")]);
   assert.deepEqual(await download(), data);
 });

@@ -12,7 +12,7 @@ import { skipCheckpoints } from "../support/operator";
 import { send } from "../support/requests";
 import { addServices } from "../support/services";
 
-/* Users from LDAP and from an OpenID provider, set up as docs/identity.md describes. */
+/* Users from LDAP and from an OpenID provider, set up as docs/configure/identity.md describes. */
 
 skipCheckpoints();
 

@@ -9,7 +9,8 @@ import { genestack, skipCheckpoints, storeSecret, takeBackup } from "../support/
 
 skipCheckpoints();
 
-const step = (text: string) => blockWith("docs/backups.md", text).replaceAll("--stack base", "--stack aio");
+const step = (text: string) =>
+  blockWith("docs/operate/backups.md", text).replaceAll("--stack base", "--stack aio");
 
 test("Updates stop without Barbican's KEK, and it is recovered with the secrets stored meanwhile", async () => {
   const keys = await secret("barbican-kek");
@@ -52,7 +53,7 @@ test("MariaDB's root password is recovered from its pod, which can then restart"
   await kubectl("annotate", "-n", namespace, "mariadb/database", `reconcile=${Date.now()}`);
   assert.notDeepEqual(await eventually("a generated password", 60, () => secret("database-root")), old);
 
-  await follow(blockWith("docs/database.md", "--from-file=password"));
+  await follow(blockWith("docs/operate/database.md", "--from-file=password"));
 
   assert.deepEqual(await secret("database-root"), old);
   await kubectl("delete", "pod", "-n", namespace, "database-0");

@@ -7,12 +7,13 @@ import { blockWith, follow } from "../support/manual";
 import { skipCheckpoints, takeBackup } from "../support/operator";
 import { nbctl, sbctl } from "../support/ovn";
 
-/* The deletion of Secrets that no backup has, and the commands of docs/credentials.md for it. */
+/* The deletion of Secrets that no backup has, and the commands of docs/operate/credentials.md for it. */
 
 skipCheckpoints();
 
 const filled = ["backup-key", "nova-node-certificates", "ovn-tls"];
-const step = (text: string) => blockWith("docs/credentials.md", text).replace("--stack base", "--stack aio");
+const step = (text: string) =>
+  blockWith("docs/operate/credentials.md", text).replace("--stack base", "--stack aio");
 
 test("Updates stop without the Secrets that Jobs fill, until these Jobs are deleted", async () => {
   const password = await secret("glance-database");

@@ -10,11 +10,11 @@ import { failures } from "../support/ha/loop";
 import { blockWith, follow } from "../support/manual";
 import { copyStackFiles } from "../support/stack-copy";
 
-/* The commands of docs/database.md, as they are printed there. */
+/* The commands of docs/operate/database.md, as they are printed there. */
 
 copyStackFiles();
 
-const step = (text: string) => blockWith("docs/database.md", text);
+const step = (text: string) => blockWith("docs/operate/database.md", text);
 
 /** Runs steps in one shell, after the page's functions. */
 const withFunctions = (...steps: string[]) => follow(step("as_root()"), ...steps);

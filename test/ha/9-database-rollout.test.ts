@@ -8,7 +8,7 @@ import { databasePods } from "../support/ha/cluster";
 import { failures } from "../support/ha/loop";
 import { skipCheckpoints } from "../support/operator";
 
-/* What docs/operations.md#follow-an-update says about the rollouts of a Galera cluster. */
+/* What docs/operate/updates.md#follow-an-update says about the rollouts of a Galera cluster. */
 
 skipCheckpoints();
 

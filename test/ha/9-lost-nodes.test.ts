@@ -13,9 +13,9 @@ import { blockWith, follow } from "../support/manual";
 import { assertOvnMembers } from "../support/ovn";
 import { queuesHaveReplicas } from "../support/queues";
 
-/* The commands of docs/lost-nodes.md, as they are printed there. */
+/* The commands of docs/recover/lost-nodes.md, as they are printed there. */
 
-const step = (text: string) => blockWith("docs/lost-nodes.md", text);
+const step = (text: string) => blockWith("docs/recover/lost-nodes.md", text);
 
 /** Takes a stopped node out of service, and returns the list of its pods. */
 async function taint(lost: string): Promise<string> {

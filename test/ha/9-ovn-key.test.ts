@@ -9,7 +9,7 @@ import { blockWith, follow } from "../support/manual";
 import { skipCheckpoints } from "../support/operator";
 import { nbctl, sbctl } from "../support/ovn";
 
-/* The rotation of OVN's shared key, with the commands of docs/credentials.md. */
+/* The rotation of OVN's shared key, with the commands of docs/operate/credentials.md. */
 
 skipCheckpoints();
 
@@ -38,7 +38,7 @@ function connect({ pod, port }: Replica, key: string, command: string[], line?: 
   return attempt("kubectl", exec, { input: key, line });
 }
 
-const step = (text: string) => blockWith("docs/credentials.md", text);
+const step = (text: string) => blockWith("docs/operate/credentials.md", text);
 
 /** Replaces the key, and asserts that the old one opens no connection and has lost those that it had. */
 async function rotateOvnKey(): Promise<void> {

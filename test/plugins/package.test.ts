@@ -7,7 +7,7 @@ import { project } from "../../lib/paths";
 import { run } from "../../lib/run";
 import { installPackage } from "../support/package";
 
-/* The package of the project in an empty folder, with the program that docs/own-program.md shows. */
+/* The package of the project in an empty folder, with the program that docs/develop/own-program.md shows. */
 
 const folder = mkdtempSync(join(tmpdir(), "genestack-package-"));
 const execute = (command: string, ...args: string[]) =>
@@ -23,7 +23,7 @@ before(() => installPackage(folder));
 after(() => rmSync(folder, { recursive: true }));
 
 test("A program of one's own previews a cloud, without a cluster", async () => {
-  const page = readFileSync(join(project, "docs", "own-program.md"), "utf8");
+  const page = readFileSync(join(project, "docs/develop/own-program.md"), "utf8");
   const [, program] = /```ts\n(import \{ Cloud[^]*?)```/.exec(page)!;
   writeFileSync(join(folder, "index.ts"), program!);
   writeFileSync(join(folder, "Pulumi.yaml"), "name: own\nruntime: nodejs\n");

@@ -53,7 +53,7 @@ export const untilSilent = () =>
 
 export type Receiver = Awaited<ReturnType<typeof startReceiver>>;
 
-/** Has Alertmanager deliver to this process, in the way of docs/monitoring.md. */
+/** Has Alertmanager deliver to this process, in the way of docs/operate/monitoring.md. */
 export async function startReceiver() {
   const delivered: { name: string; at: number }[] = [];
   const server = createServer(async (request, response) => {

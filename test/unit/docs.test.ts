@@ -37,7 +37,7 @@ test("Every relative link points to a file and a heading that exist", () => {
 
 test("Every alert links to its section of the troubleshooting page", () => {
   const [{ rules }] = alertRules({ namespace: "monitoring", queue: { replicas: 1 } } as any).spec.groups;
-  const page = "docs/troubleshooting.md";
+  const page = "docs/recover/troubleshooting.md";
   const sections = anchorsOf(page).slice(anchorsOf(page).indexOf("alerts") + 1);
   assert.deepEqual(
     rules.map(({ annotations }: any) => annotations.runbook_url).sort(),
@@ -55,13 +55,17 @@ test("The README links to every page of the manual", () => {
 
 test("Each common task is two clicks from the README", () => {
   const tasks = [
-    ["docs/storage.md", "Ceph", /type: rbd/],
-    ["docs/compute.md", "Add a compute node", /kubectl label node/],
-    ["docs/compute.md", "Live migration, cold migration and evacuation", /server migrate --live-migration/],
-    ["docs/tls.md", "Use your own CA or certificate", /kubectl create secret tls/],
-    ["docs/upgrade-openstack.md", "Upgrade OpenStack", /genestack upgrade [^]*pulumi up/],
-    ["docs/restore.md", "Recover from a lost cluster", /genestack restore latest/],
-    ["docs/monitoring.md", "Alerts", /Fires when.*What to do/],
+    ["docs/configure/storage.md", "Ceph", /type: rbd/],
+    ["docs/configure/compute.md", "Add a compute node", /kubectl label node/],
+    [
+      "docs/configure/compute.md",
+      "Live migration, cold migration and evacuation",
+      /server migrate --live-migration/,
+    ],
+    ["docs/configure/tls.md", "Use your own CA or certificate", /kubectl create secret tls/],
+    ["docs/operate/upgrade-openstack.md", "Upgrade OpenStack", /genestack upgrade [^]*pulumi up/],
+    ["docs/recover/restore.md", "Recover from a lost cluster", /genestack restore latest/],
+    ["docs/operate/monitoring.md", "Alerts", /Fires when.*What to do/],
     ["docs/reference/settings.md", "nova", /nova\.compute\.driver/],
   ] as const;
   const linked = linksOf("README.md").map(({ target }) => target);

@@ -60,7 +60,7 @@ def with_lost_keys(secrets: dict[str, Data], work: pathlib.Path) -> dict[str, Da
     for name in copied:
         print(
             f"Warning: the Secret {name} is missing or empty, so its keys are copied from the previous backup\n"
-            "  fix: see docs/backups.md#recover-a-lost-key",
+            "  fix: see docs/operate/backups.md#recover-a-lost-key",
             file=sys.stderr,
         )
     return {**secrets, **copied}

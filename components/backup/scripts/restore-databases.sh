@@ -89,7 +89,7 @@ end_other_sessions
 for new in $filled; do
   safeguard=${0%/*}/${new%"$restored"}-safeguard.sql
   [ ! -e "$safeguard" ] || mariadb "${server[@]}" "$new" <"$safeguard" ||
-    echo "${safeguard##*/} was not applied; see docs/restore.md#effects-on-running-resources" >&2
+    echo "${safeguard##*/} was not applied; see docs/recover/restore.md#effects-on-running-resources" >&2
 done
 
 end_other_sessions

@@ -1,4 +1,4 @@
-"""Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/backups.md.
+"""Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/operate/backups.md.
 
 Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.sh has written to FOLDER
        restore_points.py before FOLDER [RESTORE]    the same, before schema migrations or a restore

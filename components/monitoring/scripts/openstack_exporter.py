@@ -28,7 +28,7 @@ class Snapshot:
 
     def add(self, name: str, value: float, **labels: Any) -> None:
         name = f"openstack_{name}"
-        metric = self.metrics.setdefault(name, Metric(name, "See docs/monitoring.md.", "gauge"))
+        metric = self.metrics.setdefault(name, Metric(name, "See docs/operate/monitoring.md.", "gauge"))
         metric.add_sample(name, {label: str(text) for label, text in labels.items()}, float(value))
 
     def collect(self) -> list[Metric]:

@@ -1,6 +1,6 @@
 """The lock that nova-safeguard.sql puts on an instance that Nova has on one node while it runs on another."""
 
-SECTION = "docs/orphans.md#moved-instances"
+SECTION = "docs/recover/orphans.md#moved-instances"
 
 
 def has_moved(locked_reason: str | None) -> bool:

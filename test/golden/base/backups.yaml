@@ -1847,7 +1847,7 @@ data:
         for name in copied:
             print(
                 f"Warning: the Secret {name} is missing or empty, so its keys are copied from the previous backup\n"
-                "  fix: see docs/backups.md#recover-a-lost-key",
+                "  fix: see docs/operate/backups.md#recover-a-lost-key",
                 file=sys.stderr,
             )
         return {**secrets, **copied}
@@ -2299,7 +2299,7 @@ data:
       sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" 2>/dev/null || true
     }
   restore_points.py: |
-    """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/backups.md.
+    """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/operate/backups.md.
 
     Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.sh has written to FOLDER
            restore_points.py before FOLDER [RESTORE]    the same, before schema migrations or a restore
@@ -3285,7 +3285,7 @@ data:
         for name in copied:
             print(
                 f"Warning: the Secret {name} is missing or empty, so its keys are copied from the previous backup\n"
-                "  fix: see docs/backups.md#recover-a-lost-key",
+                "  fix: see docs/operate/backups.md#recover-a-lost-key",
                 file=sys.stderr,
             )
         return {**secrets, **copied}
@@ -3963,7 +3963,7 @@ data:
     for new in $filled; do
       safeguard=${0%/*}/${new%"$restored"}-safeguard.sql
       [ ! -e "$safeguard" ] || mariadb "${server[@]}" "$new" <"$safeguard" ||
-        echo "${safeguard##*/} was not applied; see docs/restore.md#effects-on-running-resources" >&2
+        echo "${safeguard##*/} was not applied; see docs/recover/restore.md#effects-on-running-resources" >&2
     done
 
     end_other_sessions
@@ -4009,7 +4009,7 @@ data:
     *) exit 2 ;;
     esac
   restore_points.py: |
-    """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/backups.md.
+    """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/operate/backups.md.
 
     Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.sh has written to FOLDER
            restore_points.py before FOLDER [RESTORE]    the same, before schema migrations or a restore
@@ -5018,7 +5018,7 @@ data:
         for name in copied:
             print(
                 f"Warning: the Secret {name} is missing or empty, so its keys are copied from the previous backup\n"
-                "  fix: see docs/backups.md#recover-a-lost-key",
+                "  fix: see docs/operate/backups.md#recover-a-lost-key",
                 file=sys.stderr,
             )
         return {**secrets, **copied}
@@ -5572,7 +5572,7 @@ data:
     for new in $filled; do
       safeguard=${0%/*}/${new%"$restored"}-safeguard.sql
       [ ! -e "$safeguard" ] || mariadb "${server[@]}" "$new" <"$safeguard" ||
-        echo "${safeguard##*/} was not applied; see docs/restore.md#effects-on-running-resources" >&2
+        echo "${safeguard##*/} was not applied; see docs/recover/restore.md#effects-on-running-resources" >&2
     done
 
     end_other_sessions
@@ -5582,7 +5582,7 @@ data:
     drop "$replaced"
     echo "$restore: done"
   restore_points.py: |
-    """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/backups.md.
+    """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/operate/backups.md.
 
     Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.sh has written to FOLDER
            restore_points.py before FOLDER [RESTORE]    the same, before schema migrations or a restore

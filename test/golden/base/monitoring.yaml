@@ -842,7 +842,7 @@ data:
 
         def add(self, name: str, value: float, **labels: Any) -> None:
             name = f"openstack_{name}"
-            metric = self.metrics.setdefault(name, Metric(name, "See docs/monitoring.md.", "gauge"))
+            metric = self.metrics.setdefault(name, Metric(name, "See docs/operate/monitoring.md.", "gauge"))
             metric.add_sample(name, {label: str(text) for label, text in labels.items()}, float(value))
 
         def collect(self) -> list[Metric]:
@@ -2984,7 +2984,7 @@ spec:
         - alert: ApiDown
           annotations:
             remedy: kubectl get pods -n openstack -l app.kubernetes.io/name={{ $labels.service }}
-            runbook_url: docs/troubleshooting.md#apidown
+            runbook_url: docs/recover/troubleshooting.md#apidown
             summary: "{{ $labels.service }} does not respond"
           expr: probe_success{job="api"} == 0
           for: 60s
@@ -2993,7 +2993,7 @@ spec:
         - alert: ApiErrors
           annotations:
             remedy: kubectl logs -n openstack -l app.kubernetes.io/name={{ $labels.service }}
-            runbook_url: docs/troubleshooting.md#apierrors
+            runbook_url: docs/recover/troubleshooting.md#apierrors
             summary: "{{ $labels.service }} fails more than a fifth of its requests"
           expr: sum by (service) (increase(envoy_cluster_upstream_rq{envoy_response_code=~"429|50[0234]"}[1m])) > 3 > 0.2 * sum by (service) (increase(envoy_cluster_upstream_rq[1m]))
           for: 60s
@@ -3001,8 +3001,8 @@ spec:
             severity: critical
         - alert: DatabaseServerDown
           annotations:
-            remedy: kubectl logs -n openstack {{ $labels.server }}; docs/database.md
-            runbook_url: docs/troubleshooting.md#databaseserverdown
+            remedy: kubectl logs -n openstack {{ $labels.server }}; docs/operate/database.md
+            runbook_url: docs/recover/troubleshooting.md#databaseserverdown
             summary: "{{ $labels.server }} refuses connections, or has left the Galera cluster"
           expr: mysql_up == 0 or (mysql_global_status_wsrep_ready == 0 and mysql_global_variables_wsrep_on == 1)
           for: 60s
@@ -3011,7 +3011,7 @@ spec:
         - alert: DatabaseConnectionsHigh
           annotations:
             remedy: raise genestack:database.maxConnections
-            runbook_url: docs/troubleshooting.md#databaseconnectionshigh
+            runbook_url: docs/recover/troubleshooting.md#databaseconnectionshigh
             summary: "{{ $labels.server }} has more than 85 % of its connections in use"
           expr: mysql_global_status_threads_connected > 0.85 * mysql_global_variables_max_connections
           for: 30s
@@ -3020,7 +3020,7 @@ spec:
         - alert: QueueBrokerDown
           annotations:
             remedy: kubectl get pods -n openstack -l app.kubernetes.io/component=rabbitmq
-            runbook_url: docs/troubleshooting.md#queuebrokerdown
+            runbook_url: docs/recover/troubleshooting.md#queuebrokerdown
             summary: A RabbitMQ node does not respond
           expr: (sum(up{job="queue"}) or vector(0)) < 3
           for: 60s
@@ -3029,7 +3029,7 @@ spec:
         - alert: QueueBlocksPublishers
           annotations:
             remedy: raise genestack:queue.storage.size or genestack:queue.memory
-            runbook_url: docs/troubleshooting.md#queueblockspublishers
+            runbook_url: docs/recover/troubleshooting.md#queueblockspublishers
             summary: "{{ $labels.pod }} has a disk or memory alarm, and blocks all publishers"
           expr: rabbitmq_alarms_free_disk_space_watermark + rabbitmq_alarms_memory_used_watermark > 0
           for: 20s
@@ -3038,7 +3038,7 @@ spec:
         - alert: OvnDatabaseDown
           annotations:
             remedy: kubectl logs -n openstack {{ $labels.server }}
-            runbook_url: docs/troubleshooting.md#ovndatabasedown
+            runbook_url: docs/recover/troubleshooting.md#ovndatabasedown
             summary: "{{ $labels.server }} does not respond, or has left its OVN database cluster"
           expr: ovn_database_up == 0
           for: 60s
@@ -3047,7 +3047,7 @@ spec:
         - alert: NodeDown
           annotations:
             remedy: kubectl describe node {{ $labels.node }}
-            runbook_url: docs/troubleshooting.md#nodedown
+            runbook_url: docs/recover/troubleshooting.md#nodedown
             summary: Node {{ $labels.node }} is not ready
           expr: min by (node) (kube_node_status_condition{condition="Ready", status="true"}) == 0
           for: 10s
@@ -3056,7 +3056,7 @@ spec:
         - alert: WorkloadDown
           annotations:
             remedy: kubectl describe pods -n {{ $labels.namespace }} {{ $labels.workload }}
-            runbook_url: docs/troubleshooting.md#workloaddown
+            runbook_url: docs/recover/troubleshooting.md#workloaddown
             summary: No pod of {{ $labels.workload }} is ready
           expr: max by (namespace, workload) (label_replace(kube_deployment_status_replicas_ready == 0 and kube_deployment_spec_replicas > 0 and time() - kube_deployment_created > 600 unless kube_deployment_deletion_timestamp, "workload", "$1", "deployment", "(.*)") or label_replace(kube_statefulset_status_replicas_ready == 0 and kube_statefulset_replicas > 0 and time() - kube_statefulset_created > 600 unless kube_statefulset_deletion_timestamp, "workload", "$1", "statefulset", "(.*)"))
           for: 60s
@@ -3065,7 +3065,7 @@ spec:
         - alert: PodNotReady
           annotations:
             remedy: kubectl describe pod -n {{ $labels.namespace }} {{ $labels.pod }}
-            runbook_url: docs/troubleshooting.md#podnotready
+            runbook_url: docs/recover/troubleshooting.md#podnotready
             summary: "{{ $labels.pod }} is not ready"
           expr: max by (namespace, pod) (kube_pod_status_ready{condition="true"} or 0 * kube_pod_created) == 0 and on (namespace, pod) time() - kube_pod_created > 600 and on (namespace, pod) kube_pod_status_phase{phase=~"Pending|Running"} == 1 unless on (namespace, pod) (kube_pod_deletion_timestamp or kube_pod_owner{owner_kind="Job"})
           for: 40s
@@ -3074,7 +3074,7 @@ spec:
         - alert: CronJobFailed
           annotations:
             remedy: "read the log of its pod; then: kubectl create job -n openstack --from=cronjob/{{ $labels.cronjob }} NAME"
-            runbook_url: docs/troubleshooting.md#cronjobfailed
+            runbook_url: docs/recover/troubleshooting.md#cronjobfailed
             summary: The last run of {{ $labels.cronjob }} failed, or has not ended in six hours
           expr: max by (cronjob) ( kube_cronjob_status_last_schedule_time > (kube_cronjob_status_last_successful_time or kube_cronjob_created) and kube_cronjob_status_active == 0 or min_over_time(kube_cronjob_status_last_schedule_time[15m]) > (kube_cronjob_status_last_successful_time or kube_cronjob_created) and changes(kube_cronjob_status_last_schedule_time[15m]) > 0 or time() - kube_cronjob_status_last_schedule_time > 6 * 3600 and kube_cronjob_status_active > 0)
           for: 10s
@@ -3083,7 +3083,7 @@ spec:
         - alert: RestorePointOverdue
           annotations:
             remedy: kubectl describe cronjob -n openstack backup-points
-            runbook_url: docs/troubleshooting.md#restorepointoverdue
+            runbook_url: docs/recover/troubleshooting.md#restorepointoverdue
             summary: Backups are suspended or more than an hour late
           expr: max(kube_cronjob_spec_suspend{cronjob="backup-points"} == 1 or time() - kube_cronjob_next_schedule_time{cronjob="backup-points"} > 3600)
           for: 60s
@@ -3092,7 +3092,7 @@ spec:
         - alert: ExporterDown
           annotations:
             remedy: kubectl logs -n openstack -l app.kubernetes.io/name=exporters --prefix
-            runbook_url: docs/troubleshooting.md#exporterdown
+            runbook_url: docs/recover/troubleshooting.md#exporterdown
             summary: Metrics of {{ $labels.job }} are missing, so its alerts cannot fire
           expr: max by (job) (up{job=~"api|database|gateway|kubernetes|openstack|ovn|volumes"}) == 0 or absent(up{job="kubernetes"}) or max by (job, service) (openstack_query_success) == 0
           for: 60s
@@ -3101,7 +3101,7 @@ spec:
         - alert: ServiceDown
           annotations:
             remedy: kubectl get pods -n openstack -o wide -l app.kubernetes.io/name={{ $labels.service }}
-            runbook_url: docs/troubleshooting.md#servicedown
+            runbook_url: docs/recover/troubleshooting.md#servicedown
             summary: "{{ $labels.binary }} on {{ $labels.host }} is down"
           expr: max by (service, binary, host) (openstack_service_up{status="enabled"}) == 0
           for: 40s
@@ -3110,7 +3110,7 @@ spec:
         - alert: NetworkAgentDown
           annotations:
             remedy: openstack network agent list --host {{ $labels.host }}
-            runbook_url: docs/troubleshooting.md#networkagentdown
+            runbook_url: docs/recover/troubleshooting.md#networkagentdown
             summary: "{{ $labels.binary }} on {{ $labels.host }} is down"
           expr: max by (binary, host) (ovn_agent_up) == 0 unless on (host) openstack_service_up{binary="nova-compute", status="disabled"}
           for: 40s
@@ -3118,8 +3118,8 @@ spec:
             severity: critical
         - alert: CapacityLow
           annotations:
-            remedy: add compute nodes; docs/compute.md
-            runbook_url: docs/troubleshooting.md#capacitylow
+            remedy: add compute nodes; docs/configure/compute.md
+            runbook_url: docs/recover/troubleshooting.md#capacitylow
             summary: More than 85 % of {{ $labels.resource }} on the enabled compute nodes is allocated
           expr: max by (resource) (openstack_capacity_used / (openstack_capacity > 0)) > 0.85
           for: 60s
@@ -3128,7 +3128,7 @@ spec:
         - alert: NetworkAddressesLow
           annotations:
             remedy: openstack ip availability show {{ $labels.id }}
-            runbook_url: docs/troubleshooting.md#networkaddresseslow
+            runbook_url: docs/recover/troubleshooting.md#networkaddresseslow
             summary: More than 85 % of the IPv4 addresses of network {{ $labels.network }} are in use
           expr: max by (network, id) (openstack_network_ips_used / openstack_network_ips) > 0.85
           for: 60s
@@ -3137,7 +3137,7 @@ spec:
         - alert: ResourcesInError
           annotations:
             remedy: kubectl logs -n openstack -l app.kubernetes.io/name={{ $labels.service }}
-            runbook_url: docs/troubleshooting.md#resourcesinerror
+            runbook_url: docs/recover/troubleshooting.md#resourcesinerror
             summary: At least one {{ $labels.kind }} has entered an error state in the last hour
           expr: max by (service, kind) (openstack_resources_failed) > 0
           for: 60s
@@ -3146,7 +3146,7 @@ spec:
         - alert: ResourcesStuck
           annotations:
             remedy: kubectl logs -n openstack -l app.kubernetes.io/name={{ $labels.service }}
-            runbook_url: docs/troubleshooting.md#resourcesstuck
+            runbook_url: docs/recover/troubleshooting.md#resourcesstuck
             summary: At least one {{ $labels.kind }} has been in a transitional state for an hour
           expr: max by (service, kind) (openstack_resources_stuck) > 0
           for: 60s
@@ -3155,7 +3155,7 @@ spec:
         - alert: Watchdog
           annotations:
             remedy: route it to a dead man's switch
-            runbook_url: docs/troubleshooting.md#watchdog
+            runbook_url: docs/recover/troubleshooting.md#watchdog
             summary: Alerting works. This alert always fires
           expr: vector(1)
           for: 0s
@@ -3164,7 +3164,7 @@ spec:
         - alert: PublicEndpointDown
           annotations:
             remedy: kubectl get gateways,httproutes -n openstack
-            runbook_url: docs/troubleshooting.md#publicendpointdown
+            runbook_url: docs/recover/troubleshooting.md#publicendpointdown
             summary: https://{{ $labels.service }} does not respond to the cluster's pods
           expr: probe_success{job="public"} == 0
           for: 60s
@@ -3172,8 +3172,8 @@ spec:
             severity: critical
         - alert: CertificateExpiring
           annotations:
-            remedy: kubectl describe certificates -n openstack; docs/tls.md
-            runbook_url: docs/troubleshooting.md#certificateexpiring
+            remedy: kubectl describe certificates -n openstack; docs/configure/tls.md
+            runbook_url: docs/recover/troubleshooting.md#certificateexpiring
             summary: The certificate of {{ $labels.service }} expires in less than 14 days
           expr: min by (service) (probe_ssl_earliest_cert_expiry or envoy_cluster_ssl_certificate_expiration_unix_time_seconds) - time() < 14 * 86400
           for: 30s
@@ -3181,8 +3181,8 @@ spec:
             severity: warning
         - alert: VolumeFillingUp
           annotations:
-            remedy: expand it; docs/storage.md
-            runbook_url: docs/troubleshooting.md#volumefillingup
+            remedy: expand it; docs/configure/storage.md
+            runbook_url: docs/recover/troubleshooting.md#volumefillingup
             summary: The volume {{ $labels.persistentvolumeclaim }} is more than 85 % full
           expr: max by (namespace, persistentvolumeclaim) (kubelet_volume_stats_used_bytes / (kubelet_volume_stats_used_bytes + kubelet_volume_stats_available_bytes)) > 0.95 or max by (namespace, persistentvolumeclaim) (kubelet_volume_stats_used_bytes / (kubelet_volume_stats_used_bytes + kubelet_volume_stats_available_bytes)) > 0.85 unless on (persistentvolumeclaim) kubelet_volume_stats_used_bytes{persistentvolumeclaim=~"data-prometheus-.+"}
           for: 0s
@@ -3191,7 +3191,7 @@ spec:
         - alert: DaemonSetWithoutPods
           annotations:
             remedy: kubectl describe daemonset -n {{ $labels.namespace }} {{ $labels.daemonset }}
-            runbook_url: docs/troubleshooting.md#daemonsetwithoutpods
+            runbook_url: docs/recover/troubleshooting.md#daemonsetwithoutpods
             summary: No pod of {{ $labels.daemonset }} is ready, or no node matches its selector
           expr: max by (namespace, daemonset) (kube_daemonset_status_number_ready == 0 and time() - kube_daemonset_created > 600 unless (kube_daemonset_status_desired_number_scheduled{daemonset="nova-compute"} == 0 and on () kube_daemonset_status_number_ready{daemonset=~"nova-compute-.+"} > 0) unless (kube_daemonset_status_desired_number_scheduled{daemonset="ovn-controller"} == 0 and on () kube_daemonset_status_number_ready{daemonset=~"ovn-gateway"} > 0))
           for: 60s
@@ -3200,7 +3200,7 @@ spec:
         - alert: OvnNorthdStalled
           annotations:
             remedy: kubectl logs -n openstack deployment/ovn-northd
-            runbook_url: docs/troubleshooting.md#ovnnorthdstalled
+            runbook_url: docs/recover/troubleshooting.md#ovnnorthdstalled
             summary: ovn-northd does not pass network changes on to the nodes
           expr: max(ovn_northd_lag) > 0
           for: 30s

@@ -1171,7 +1171,7 @@ data:
       # Also the time that proxy.lua has to receive a body, during which the queue waits for its headers.
       timeout http-request 10m
       timeout connect 5s
-      # Long, because most clients retry no status by default: docs/load.md.
+      # Long, because most clients retry no status by default: docs/reference/overload.md.
       timeout queue 240s
       http-error status 503 content-type text/plain string "There are more requests than can be answered. Please try again.\n" hdr Retry-After 10
       # The program itself ends what hangs. An upload is read for as long as it takes, and then stored.

@@ -138,7 +138,10 @@ moved = {"locked_reason": "Moved since the restored backup to compute-8"}
 cloud.compute.get = lambda *_, **__: no_records
 cloud.compute.list = lambda *_, **__: [server("web") | moved, server("db") | moved | {"status": "ERROR"}]
 result = [one["blocker"] for one in host.instances() if one["hasMoved"]]`);
-    assert.equal(result.filter((blocker) => blocker.endsWith("docs/orphans.md#moved-instances")).length, 2);
+    assert.equal(
+      result.filter((blocker) => blocker.endsWith("docs/recover/orphans.md#moved-instances")).length,
+      2,
+    );
   },
 );
 

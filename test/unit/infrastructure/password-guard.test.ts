@@ -9,7 +9,10 @@ const galera = (readyReplicas) => [
 ];
 
 test("No database password changes while a Galera node is down", () => {
-  assert.throws(() => checkAccountsCanChange(galera(2)), /only 2 of 3 MariaDB nodes[^]*docs\/lost-nodes.md/);
+  assert.throws(
+    () => checkAccountsCanChange(galera(2)),
+    /only 2 of 3 MariaDB nodes[^]*docs\/recover\/lost-nodes.md/,
+  );
 });
 
 test("Passwords may be created for a cluster that is ready, or has not started", () => {

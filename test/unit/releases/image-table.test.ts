@@ -59,23 +59,23 @@ test("The table agrees with the definitions of the images that this project buil
     }
 });
 
-/** The body of the table in docs/images.md whose header starts with `first`, without padding. */
+/** The body of the table in docs/configure/images.md whose header starts with `first`, without padding. */
 function documentedRows(first: string): string[] {
-  const blocks = readFileSync(join(project, "docs/images.md"), "utf8").split("\n\n");
+  const blocks = readFileSync(join(project, "docs/configure/images.md"), "utf8").split("\n\n");
   const table = blocks.find((block) => block.startsWith(`| ${first} `)) ?? "";
   return table.trim().replace(/ +/g, " ").split("\n").slice(2);
 }
 
 const row = (cells: string[]): string => `| ${cells.join(" | ")} |`;
 
-test("docs/images.md lists the publisher of every image and release", () => {
+test("docs/configure/images.md lists the publisher of every image and release", () => {
   const publisher = (name: ImageName, release: string): string =>
     publishedBuild(name, release)?.publisher.split("/")[1] ?? "none";
   const rows = names.map((name) => row([name, ...tableReleases.map((release) => publisher(name, release))]));
   assert.deepEqual(documentedRows("component"), rows);
 });
 
-test("docs/images.md lists what the images contain", () => {
+test("docs/configure/images.md lists what the images contain", () => {
   const contentRow = (name: string, releases: string[], { has, lacks, unconfirmed }: Contents): string[] => {
     const lists = [has, lacks, unconfirmed];
     if (lists.every((list) => list === undefined)) return [];

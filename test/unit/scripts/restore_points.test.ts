@@ -175,7 +175,7 @@ test("the latest is not what was saved for the sake of a restore", { skip }, asy
 test("the commands of the manual read a backup, which says nothing without the key", { skip }, async () => {
   const backup = join(folders.points, await save());
   assert.ok(!readFileSync(join(backup, "databases.sql.zst.enc")).includes("CREATE"));
-  const manual = readFileSync(join(project, "docs/backups.md"), "utf8");
+  const manual = readFileSync(join(project, "docs/operate/backups.md"), "utf8");
   const [commands] = /^passphrase\(\) [^]*?^decrypt\(\) .*/m.exec(manual)!;
   writeFileSync(join(backup, "KEY"), "the operator's");
   const script = `${commands}\ndecrypt databases.sql.zst.enc`;

@@ -85,5 +85,5 @@ test("Instance disks change their backend only if Nova confirms that there are n
 
 test("The manual lists the options with which RADOS Gateway is tested", () => {
   for (const [name, value] of Object.entries(keystoneOptions))
-    assert.ok(textOf("docs/ceph.md").includes(`\n${name} = ${value}\n`), name);
+    assert.ok(textOf("docs/configure/ceph.md").includes(`\n${name} = ${value}\n`), name);
 });

@@ -66,7 +66,7 @@ check_replacement() {
     other=$(members link_state=up 'type=""')
     [ -z "$other" ] ||
       refuse "the bridge already has $other, and two uplinks can loop the physical network." \
-        "See docs/networking.md#change-an-uplink"
+        "See docs/configure/networking.md#change-an-uplink"
   fi
 }
 
