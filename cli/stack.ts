@@ -42,6 +42,7 @@ interface ListedStack {
 
 function defaultStack(stacks: ListedStack[]): string {
   const deployed = stacks.filter(({ resourceCount = 0 }) => resourceCount > 0);
+  if (deployed.length === 1) return deployed[0]!.name;
   const found =
     deployed.find(({ name }) => name === "base") ??
     stacks.find(({ current }) => current) ??

@@ -19,6 +19,7 @@ function addLocalCommands(program: CliCommand): void {
     .command("ceph")
     .explain("Run a program of the local Ceph as client.admin")
     .argument("<command...>", "Such as: -- rbd ls --long volumes")
+    .stackOption("ignore")
     .runs(async () => (await import("./ceph")).cephCommand);
 }
 
@@ -33,6 +34,7 @@ function addNodeCommands(local: CliCommand): void {
       .command(action)
       .explain(summary, ...details)
       .argument("<node>", "A node's number, from 0, or its name, such as genestack-1")
+      .stackOption("ignore")
       .runs(async () => {
         const perform = (await import("./node/failures"))[`${action}Node`];
         return async (name: string, delay: number) => {

@@ -6,6 +6,7 @@ export function addBackupCommands(program: CliCommand): void {
     .command("backup")
     .explain("Back up all databases, or list the backups", "A new backup is read back and verified.")
     .addArgument(program.createArgument("[action]", "List the backups, newest first").choices(["list"]))
+    .stackOption("checkCluster")
     .jsonOption()
     .runs(async () => (await import("../backup")).backup);
 
@@ -51,6 +52,7 @@ export function addBackupCommands(program: CliCommand): void {
       "Finds instances, volumes and images that have no record in the databases of Nova, Cinder and Glance.",
     )
     .option("--remove", "Delete the orphans and their data, except those listed as kept")
+    .stackOption("checkCluster")
     .yesOption()
     .jsonOption()
     .runs(async () => (await import("../orphans")).orphans);

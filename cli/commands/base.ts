@@ -1,9 +1,17 @@
 import { Command, CommanderError, type ErrorOptions } from "commander";
-import { exitCodes, UsageError } from "../command";
+import { exitCodes, type StackOption, UsageError } from "../command";
 import { paint } from "../output";
 
 /** Receives the command's arguments, then its options, and returns the exit code. */
 type Handler = (...args: never[]) => number | Promise<number>;
+
+/** What a command does with `--stack`, and the option's help. */
+const stackUses = {
+  select:
+    "NAME or ORG/PROJECT/NAME. Default: the only deployed stack, else base if it is deployed, else the selected stack",
+  checkCluster: "Fail unless the cluster runs this stack's cloud. Needs access to the state",
+  ignore: "Has no effect on this command",
+};
 
 /** A commander command that throws and returns exit codes instead of ending the process. */
 export class CliCommand extends Command {
@@ -25,7 +33,8 @@ export class CliCommand extends Command {
   override error(message: string, { code }: ErrorOptions = {}): never {
     const what = message.replace(/^error: /, "").replace(/\n\(Did (.*)\)$/, ", did $1");
     const mayMeanStack =
-      code === "commander.excessArguments" && this.options.some(({ long }) => long === "--stack");
+      code === "commander.excessArguments" &&
+      this.options.some(({ long, description }) => long === "--stack" && description !== stackUses.ignore);
     const hint = mayMeanStack ? "to choose a stack, pass --stack NAME; see " : "";
     throw new UsageError(what, { remedy: `${hint}${this.path()} --help` });
   }
@@ -45,11 +54,14 @@ export class CliCommand extends Command {
     return this.summary(summary).description([`${summary}.`, ...details].join(" "));
   }
 
-  stackOption(): this {
-    return this.option(
-      "-s, --stack <name>",
-      "NAME or ORG/PROJECT/NAME. Default: base if it has resources, otherwise the selected stack",
-    );
+  /** Every command has this option, so that a script can pass it to all of them. */
+  stackOption(use: keyof typeof stackUses = "select"): this {
+    if (use === "checkCluster")
+      this.hook("preAction", async () => {
+        const { stack } = this.opts<StackOption>();
+        if (stack !== undefined) await (await import("../update/target")).checkClusterOf(stack);
+      });
+    return this.option("-s, --stack <name>", stackUses[use]);
   }
 
   jsonOption(): this {

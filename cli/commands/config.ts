@@ -17,6 +17,7 @@ export function addConfigCommands(program: CliCommand): void {
     .argument("[option]", "An option of that group")
     .option("--service <name>", "The service, if several have a file of that name")
     .option(...releaseOption)
+    .stackOption("ignore")
     .jsonOption()
     .runs(async () => (await import("../config/explain")).explain);
 
@@ -31,6 +32,7 @@ export function addConfigCommands(program: CliCommand): void {
     .argument("<to>", "The target release")
     .argument("<service>", "A service such as nova")
     .argument("[file]", "Compare only this file")
+    .stackOption("ignore")
     .jsonOption()
     .runs(async () => (await import("../config/diff")).diff);
 
@@ -51,6 +53,7 @@ export function addConfigCommands(program: CliCommand): void {
     )
     .listOption("--unchecked <group.option>", "Skip this option")
     .option("--no-secrets", "Report secrets in plain text, for files that go into a ConfigMap")
+    .stackOption("ignore")
     .jsonOption()
     .runs(async () => (await import("../config/check")).check);
 
@@ -66,6 +69,7 @@ export function addConfigCommands(program: CliCommand): void {
     .option("--service <name>", "Default: the service named under `conf:`")
     .option(...releaseOption)
     .option("--output <file>", "Write the settings to this file")
+    .stackOption("ignore")
     .jsonOption()
     .runs(async () => (await import("../config/import")).importValues);
 }

@@ -75,5 +75,6 @@ export function addImageCommands(program: CliCommand): void {
       "Prints SPDX 2.3 JSON with its Debian packages, Python packages and Go modules. Builds the image if it is not cached.",
     )
     .argument("<image>", "Name and tag, such as openstack:2026.1")
+    .stackOption("ignore")
     .runs(async () => (await import("../images/contents")).contents);
 }

@@ -26,6 +26,7 @@ export function createProgram(addCommands?: (program: CliCommand) => void): CliC
     .command("completion")
     .explain("Print a shell completion script", "To load it: source <(genestack completion bash)")
     .addArgument(program.createArgument("<shell>", "Your shell").choices(shells))
+    .stackOption("ignore")
     .action((shell) => console.log(completionScript(program, shell)));
   return program;
 }

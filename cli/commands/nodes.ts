@@ -16,6 +16,7 @@ export function addNodeCommands(program: CliCommand): void {
       .explain(summary)
       .argument("<node>", "The node's name in Kubernetes")
       .option("--dry-run", "Only show the plan. Exits with 1 if something blocks it")
+      .stackOption("checkCluster")
       .yesOption()
       .jsonOption()
       .runs(async () => (await import("../nodes"))[name]);

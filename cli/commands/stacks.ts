@@ -38,6 +38,7 @@ export function addStackCommands(program: CliCommand): void {
       "In a temporary project, calls every service, boots an instance and attaches a volume, then cleans up.",
       "Needs only the kubeconfig. Exits with 1 if a step fails. See docs/operate/verify.md.",
     )
+    .stackOption("checkCluster")
     .option("--internal", "Use the internal endpoints instead of the public ones")
     .option("--cacert <file>", "Also trust this CA certificate")
     .option("--flavor <name>", "Boot with this public flavor instead of a temporary one")

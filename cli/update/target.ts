@@ -61,6 +61,22 @@ export async function findTarget(stack: string): Promise<Target> {
   return { ...target, moves: isOther || lostNamespace };
 }
 
+/** For commands that need only the cluster: refuses one that the stack was not deployed to. */
+export async function checkClusterOf(stack: string): Promise<void> {
+  const live = await readIdentity(kubectlWith([], 30));
+  const deployment = await withProgress("Reading the state", () => readDeployment(stack));
+  const cloud = deployment && stateOf(deployment, []).cloud;
+  if (cloud?.namespace === undefined)
+    throw new UserError(
+      `stack "${stack}" ${deployment ? "has no cloud" : "does not exist in this backend"}`,
+      {
+        remedy:
+          "check `pulumi whoami --verbose` and `pulumi stack ls`, then pass the cloud's stack with --stack",
+      },
+    );
+  if (isOtherCluster(cloud, live)) throw otherClusterError(stack, cloud, live);
+}
+
 async function runsCloud(kubectl: Kubectl): Promise<boolean> {
   const found = await kubectl(
     "get",

@@ -49,6 +49,34 @@ test("-s and -y are --stack and --yes", async () => {
   assert.match(calls(), /^pulumi up .*--stack acme\/genestack\/base/m);
 });
 
+test("Every command takes --stack", async () => {
+  const without = commands.filter(
+    (command) => command.commands.length === 0 && !command.options.some(({ long }) => long === "--stack"),
+  );
+  assert.deepEqual(without.map(wordsOf), []);
+  assert.equal((await run("config", "explain", "nova.conf", "DEFAULT", "debug", "--stack=base")).code, 0);
+  assert.equal(calls(), "");
+});
+
+test("A command that needs only the cluster reads the state only for --stack", async () => {
+  assert.equal((await run("backup", "list")).code, 0);
+  assert.doesNotMatch(calls(), /^pulumi/m);
+  assert.match((await run("backup", "list", "--stack", "base")).out, RegExp(point.name));
+  assert.match(calls(), /^pulumi stack export --stack base/m);
+});
+
+test("With --stack, such a command refuses another cluster and a stack without a cloud", async () => {
+  give("identity", "cluster-2 namespace-2");
+  const nodeCommands = ["drain", "undrain", "remove"].map((action) => ["node", action, "compute-1"]);
+  for (const words of [["backup"], ["orphans"], ["verify"], ...nodeCommands])
+    await assert.rejects(run(...words, "--stack", "base"), /belongs to another Kubernetes cluster/);
+  give("state", { deployment: {} });
+  await assert.rejects(run("backup", "--stack", "base"), /stack "base" has no cloud/);
+  give("state", "");
+  await assert.rejects(run("backup", "--stack", "base"), /stack "base" does not exist/);
+  assert.doesNotMatch(calls(), /^kubectl (?!config|get namespaces)/m);
+});
+
 test("plan --exit-code tells changes from none, and plan alone succeeds with both", async () => {
   const inputs = { apiVersion: "v1", kind: "Service", metadata: { name: "new" } };
   const { code, out } = await run("plan", "--exit-code");

@@ -29,12 +29,21 @@ function giveEmptyCluster(): void {
   give("cronjob", "");
 }
 
-test("The default is base where it has resources, and otherwise the selected stack", async () => {
+test("The only deployed stack is the default, whichever stack is selected", async () => {
+  const aio = { name: "aio", current: false, resourceCount: 300 };
+  for (const current of [false, true]) {
+    give("stacks", [{ name: "base", current, resourceCount: 0 }, aio]);
+    assert.match((await run("history")).err, /^Using stack "aio"/);
+  }
+});
+
+test("Among several deployed stacks, the default is base, and otherwise the selected stack", async () => {
   writeStack(config, "prod");
   const prod = { name: "acme/prod", current: true, resourceCount: 500 };
   give("stacks", [{ name: "base", current: false, resourceCount: 500 }, prod]);
   assert.match((await run("history")).err, /^Using stack "base"/);
-  give("stacks", [{ name: "base", current: false, resourceCount: 0 }, prod]);
+  const staging = { name: "acme/staging", current: false, resourceCount: 500 };
+  give("stacks", [{ name: "base", current: false, resourceCount: 0 }, staging, prod]);
   assert.match((await restore()).err, /^Using stack "acme\/prod"/);
   assert.match(calls(), /^pulumi up .*--stack acme\/prod /m);
   assert.ok(settings("prod")["genestack:restore"] && !settings()["genestack:restore"]);
