@@ -5,6 +5,7 @@ import type { z } from "zod";
 import { project } from "../../lib/paths";
 import { schema } from "../../settings/schema";
 import { commandsPage } from "./commands-page";
+import { imagesPage } from "./images-page";
 import { requirementFiles, serviceFacts } from "./services";
 import { descriptions } from "./settings";
 import { settingsPage } from "./settings-page";
@@ -14,6 +15,7 @@ import { stackSchema } from "./stack-schema";
 export const generatedFiles = (): Record<string, string> => ({
   "docs/reference/settings.md": `${settingsPage()}\n`,
   "docs/reference/commands.md": `${commandsPage()}\n`,
+  "docs/reference/images.md": `${imagesPage()}\n`,
   "settings/stack.schema.json": `${JSON.stringify(stackSchema(), undefined, 1)}\n`,
   "Pulumi.yaml": projectFile(),
   "releases/services.json": serviceFacts(),

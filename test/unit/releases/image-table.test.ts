@@ -4,14 +4,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { debianImages, registry } from "../../../images/definitions";
 import { project } from "../../../lib/paths";
-import {
-  type ImageName,
-  ownLibvirt,
-  ownOpenstack,
-  publishedBuild,
-  publishedLibvirt,
-} from "../../../releases/image-table";
-import { type Contents, type Software, tableReleases } from "../../../releases/publishers";
+import { type ImageName, ownLibvirt, ownOpenstack, publishedBuild } from "../../../releases/image-table";
+import type { Contents, Software } from "../../../releases/publishers";
 import { publishedBuilds } from "../../../releases/services";
 import { type Component, versions } from "../../../releases/versions";
 
@@ -57,37 +51,4 @@ test("The table agrees with the definitions of the images that this project buil
       const present = [...has, ...lacks].filter((software) => installed.includes(packageOf[software]));
       assert.deepEqual(present, has, reference);
     }
-});
-
-/** The body of the table in docs/configure/images.md whose header starts with `first`, without padding. */
-function documentedRows(first: string): string[] {
-  const blocks = readFileSync(join(project, "docs/configure/images.md"), "utf8").split("\n\n");
-  const table = blocks.find((block) => block.startsWith(`| ${first} `)) ?? "";
-  return table.trim().replace(/ +/g, " ").split("\n").slice(2);
-}
-
-const row = (cells: string[]): string => `| ${cells.join(" | ")} |`;
-
-test("docs/configure/images.md lists the publisher of every image and release", () => {
-  const publisher = (name: ImageName, release: string): string =>
-    publishedBuild(name, release)?.publisher.split("/")[1] ?? "none";
-  const rows = names.map((name) => row([name, ...tableReleases.map((release) => publisher(name, release))]));
-  assert.deepEqual(documentedRows("component"), rows);
-});
-
-test("docs/configure/images.md lists what the images contain", () => {
-  const contentRow = (name: string, releases: string[], { has, lacks, unconfirmed }: Contents): string[] => {
-    const lists = [has, lacks, unconfirmed];
-    if (lists.every((list) => list === undefined)) return [];
-    const scope = releases.length === tableReleases.length ? "all" : releases.join(", ");
-    return [row([name, scope, ...lists.map((list) => list?.join(", ") ?? "-")])];
-  };
-  assert.deepEqual(documentedRows("image"), [
-    ...names.flatMap((name) =>
-      publishedBuilds[name]!.flatMap((build) => contentRow(name, build.releases, build)),
-    ),
-    ...contentRow("libvirt", tableReleases, publishedLibvirt),
-    ...contentRow("openstack (built here)", ownOpenstack.releases, ownOpenstack),
-    ...contentRow("libvirt (built here)", tableReleases, ownLibvirt),
-  ]);
 });
