@@ -41,5 +41,6 @@ export const furtherPlugins = (
   },
   // Its client trusts the authorities of the package certifi, and cannot be told of another.
   telemetry: { disable_ssl_certificate_validation: true },
+  // Run this set last, on a cloud that you can destroy. It leaves the host in Blazar's pool, under the trust of a deleted user.
   resource_reservation: { flavor_instance_plugin: false },
 });

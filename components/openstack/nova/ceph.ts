@@ -10,7 +10,10 @@ export const poolVariable = environmentName("libvirt", "images_rbd_pool");
 
 export const diskAccess = (pool: CephPool): ReturnType<typeof ceph> => ceph("nova", "instances", pool);
 
-/** Options of [libvirt] for instance disks in a pool. */
+/**
+ * Options of [libvirt] for instance disks in a pool. ensure_libvirt_rbd_instance_dir_cleanup would remove the directory that an
+ * evacuation leaves behind, but stays off, because it also deletes an instance's directory at every hard reboot.
+ */
 export const diskOptions = (pool: CephPool) =>
   ({
     images_type: "rbd",
