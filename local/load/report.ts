@@ -14,7 +14,7 @@ export function median(values: number[]): number | undefined {
 const inSeconds = (milliseconds: number | undefined) =>
   milliseconds === undefined ? "-" : (milliseconds / 1000).toFixed(2);
 
-/** A row for each operation; docs/reference/overload.md explains the columns. */
+/** A row for each operation; docs/develop/load-tests.md explains the columns. */
 export function operationsTable(measured: Measured[], pods: PodState[]): string {
   const header = [
     "service",
