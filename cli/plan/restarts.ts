@@ -9,7 +9,7 @@ export interface Restart {
   alone: boolean;
   /** What clients notice. */
   effect: string;
-  /** For how long at most, as far as drills have measured it: docs/reference/failures.md. */
+  /** For how long at most, as far as drills have measured it: docs/reference/measurements.md. */
   seconds?: number;
 }
 
