@@ -45,7 +45,7 @@ export async function askRegistry(reference: string, login?: Login): Promise<Ans
       finding: {
         what: `registry ${host} is not reachable from this machine (${causeOf(error)})`,
         remedy:
-          "check its name, and that the nodes can reach it. Behind a proxy, see docs/start/installation.md#your-workstation",
+          "check its name, and that the nodes can reach it. Behind a proxy, see docs/start/production.md#your-workstation",
         blocks: "nothing",
       },
     };

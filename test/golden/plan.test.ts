@@ -3,7 +3,7 @@ import { before, describe, test } from "node:test";
 import { differenceOf, type StackObject } from "../../cli/plan/changes";
 import { consequencesOf } from "../../cli/plan/consequences";
 import { textOf } from "../../cli/plan/text";
-import { blocksOf } from "../support/manual";
+import { blockWith } from "../support/manual";
 import { objectsOf, type Overlay, previewSteps } from "../support/preview";
 
 /* What a reviewer is told of a change: from previews of `base` with and without it. */
@@ -78,7 +78,10 @@ Options
 
   test("The README shows the plan of its example", async () => {
     const plan = await told({ "genestack:database": { memory: "8Gi" } });
-    assert.ok(blocksOf("README.md")[0]!.code.includes(`genestack plan --stack base\n${plan}\n$ `), plan);
+    assert.ok(
+      blockWith("README.md", "genestack plan").includes(`genestack plan --stack base\n${plan}\n$ `),
+      plan,
+    );
   });
 
   test("A larger volume", async () => {
