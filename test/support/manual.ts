@@ -14,6 +14,28 @@ export const pages = execFileSync("git", ["ls-files", "*.md"], { cwd: project, e
 
 export const textOf = (page: string) => readFileSync(join(project, page), "utf8");
 
+/** The pages and headings that messages, alerts, scripts and comments name. */
+export function citedPages(): { place: string; target: string; anchor?: string }[] {
+  const outside = [":!*.md", ":!test", ":!releases/catalogue/data", ":!releases/catalogue/types"];
+  const lines = execFileSync("git", ["grep", "-In", "docs/", "--", ...outside], {
+    cwd: project,
+    encoding: "utf8",
+  });
+  // Not after a slash, which would be part of a URL.
+  const citation = /(?<![\w/.])(docs\/[\w/.-]*\w)(?:#([\w-]+))?/g;
+  return lines.split("\n").flatMap((line) =>
+    [...line.matchAll(citation)].map(([, target, anchor]) => ({
+      place: line.split(":", 2).join(":"),
+      target: target!,
+      anchor,
+    })),
+  );
+}
+
+/** The `config` of the production guide's stack file. */
+export const productionConfig = (): Record<string, unknown> =>
+  parse(blockWith("docs/start/production.md", "genestack:footprint")).config;
+
 /** The fenced code blocks of a page, in order. */
 export function blocksOf(page: string) {
   const text = textOf(page);

@@ -2,9 +2,10 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
+import { parse } from "yaml";
 import { alertRules } from "../../components/monitoring/alerts";
 import { project } from "../../lib/paths";
-import { outputPattern, pages, textOf } from "../support/manual";
+import { citedPages, outputPattern, pages, textOf } from "../support/manual";
 
 const proseOf = (page: string) => textOf(page).replace(/```[^]*?```/g, "");
 
@@ -25,14 +26,48 @@ function linksOf(page: string) {
   }));
 }
 
+const isBroken = ({ target, anchor }: { target: string; anchor?: string }): boolean =>
+  !existsSync(join(project, target)) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
+
+const index = "docs/README.md";
+const generated = ["docs/reference/settings.md", "docs/reference/commands.md"];
+const operatorPages = pages.filter(
+  (page) => page === "README.md" || (/^docs\/(?!develop\/)/.test(page) && !generated.includes(page)),
+);
+
 test("Every relative link points to a file and a heading that exist", () => {
   const links = pages.flatMap(linksOf);
   assert.ok(links.some(({ anchor }) => anchor));
-  const broken = links.filter(
-    ({ target, anchor }) =>
-      !existsSync(join(project, target)) || (anchor && !anchorsOf(target).includes(anchor)),
+  assert.deepEqual(links.filter(isBroken), []);
+});
+
+test("Every page and heading that a message, an alert or a script names exists", () => {
+  const cited = citedPages();
+  for (const kind of ["alerts.ts", ".sh", ".py"])
+    assert.ok(
+      cited.some(({ place }) => place.includes(`${kind}:`)),
+      kind,
+    );
+  assert.deepEqual(cited.filter(isBroken), []);
+});
+
+test("The pages that an operator needs are at most 170 KB", () => {
+  const bytes = operatorPages.reduce((sum, page) => sum + Buffer.byteLength(textOf(page)), 0);
+  assert.ok(bytes <= 170_000, `they have ${bytes} bytes`);
+});
+
+test("The pages that an operator needs cite no test files", () => {
+  const testFile = /\.test\.ts\b|\btest\/[a-z0-9]+\/|\bTESTS=/;
+  assert.deepEqual(
+    [...operatorPages, ...generated].filter((page) => testFile.test(textOf(page))),
+    [],
   );
-  assert.deepEqual(broken, []);
+});
+
+test("The changelog begins with the version of the package and its policy pack", () => {
+  const { version } = JSON.parse(textOf("package.json"));
+  assert.equal(/^## (\S+)/m.exec(textOf("CHANGELOG.md"))?.[1], version);
+  assert.equal(parse(textOf("policy/PulumiPolicy.yaml")).version, version);
 });
 
 test("Every alert links to its section of the troubleshooting page", () => {
@@ -45,8 +80,9 @@ test("Every alert links to its section of the troubleshooting page", () => {
   );
 });
 
-test("The README links to every page of the manual", () => {
-  const linked = linksOf("README.md").map(({ target }) => target);
+test("The README links to the index, and the index to every page of the manual", () => {
+  assert.ok(linksOf("README.md").some(({ target }) => target === index));
+  const linked = [index, ...linksOf(index).map(({ target }) => target)];
   assert.deepEqual(
     pages.filter((page) => page.startsWith("docs/") && !linked.includes(page)),
     [],
@@ -65,10 +101,10 @@ test("Each common task is two clicks from the README", () => {
     ["docs/configure/tls.md", "Use your own CA or certificate", /kubectl create secret tls/],
     ["docs/operate/upgrade-openstack.md", "Upgrade OpenStack", /genestack upgrade [^]*pulumi up/],
     ["docs/recover/restore.md", "Recover from a lost cluster", /genestack restore latest/],
-    ["docs/operate/monitoring.md", "Alerts", /Fires when.*What to do/],
+    ["docs/operate/monitoring.md", "Alerts", /troubleshooting\.md#alerts/],
     ["docs/reference/settings.md", "nova", /nova\.compute\.driver/],
   ] as const;
-  const linked = linksOf("README.md").map(({ target }) => target);
+  const linked = linksOf(index).map(({ target }) => target);
   for (const [page, heading, content] of tasks) {
     assert.ok(linked.includes(page), page);
     const section = textOf(page)
