@@ -6,12 +6,12 @@ import { run } from "../lib/run";
 import { vendorCharts } from "./charts";
 
 /*
- * Fills dist, which is what a package has of the project: its program as JavaScript with types, the charts, and all else as
- * it lies here. npm runs this when it packs, or installs from git, and not when it installs a checkout's packages, or
- * when npx links the checkout.
+ * Fills dist, which is what a package has of the project: its program as JavaScript with types, the policy pack, the
+ * charts, and all else as it lies here. npm runs this when it packs, or installs from git, and not when it installs a
+ * checkout's packages, or when npx links the checkout.
  */
 
-const folders = ["charts", "cli", "components", "images", "lib", "releases", "settings"];
+const folders = ["charts", "cli", "components", "images", "lib", "policy", "releases", "settings"];
 
 /** Declarations that are written by hand or by programs: the compiler makes none of them. */
 const isCompiled = (file: string) => extname(file) === ".ts" && !file.endsWith(".d.ts");

@@ -1,3 +1,3 @@
 description: Rules for an OpenStack cloud in production
 runtime: nodejs
-version: 0.1.0
+version: 0.4.0

@@ -1,10 +1,19 @@
 import assert from "node:assert/strict";
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { project } from "../../lib/paths";
 import { run } from "../../lib/run";
+import { blockWith, citedPages } from "../support/manual";
 import { installPackage } from "../support/package";
 
 /* The package of the project in an empty folder, with the program that docs/develop/own-program.md shows. */
@@ -36,6 +45,18 @@ test("A program of one's own previews a cloud, without a cluster", async () => {
   assert.ok(!created.includes("nova"));
 });
 
+test("The policy pack comes with it, and runs as the manual says", async () => {
+  const [, pack] = /--policy-pack (\S+)/.exec(blockWith("docs/develop/own-program.md", "--policy-pack"))!;
+  assert.match(await execute("pulumi", "preview", "--policy-pack", pack!), /\[advisory\] +image-digests/);
+});
+
+test("It has the pages that its messages name", () => {
+  assert.deepEqual(
+    citedPages().filter(({ target }) => !existsSync(join(folder, "node_modules/genestack", target))),
+    [],
+  );
+});
+
 test("A program for commit 96358fd compiles and previews", async () => {
   copyFileSync(join(project, "test/fixtures/programs/96358fd.ts.txt"), join(folder, "index.ts"));
   // Only node16 reads the package's `exports`.
@@ -65,6 +86,7 @@ test("It has the image definitions, and not the local cluster", async () => {
     "images",
     "lib",
     "package.json",
+    "policy",
     "releases",
     "settings",
   ]);

@@ -1,16 +1,24 @@
-import { writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { project } from "../../lib/paths";
 import { run } from "../../lib/run";
+import { blockWith } from "./manual";
 
-/** Packs the project as npm would publish it, and installs that in an empty folder. */
+/** Packs a fresh clone of the last commit with the manual's commands, and installs the package in an empty folder. */
 export async function installPackage(folder: string): Promise<void> {
-  const packed = await run("npm", ["pack", "--json", "--pack-destination", folder], {
-    ...{ cwd: project, timeout: 600 },
-  });
-  const [{ filename }] = JSON.parse(packed) as [{ filename: string }];
-  writeFileSync(join(folder, "package.json"), "{}");
-  await run("npm", ["install", "--no-audit", "--no-fund", `./${filename}`, "typescript@5"], {
-    ...{ cwd: folder, timeout: 600 },
-  });
+  const clone = mkdtempSync(join(tmpdir(), "genestack-pack-"));
+  try {
+    await run("git", ["clone", "--quiet", project, clone]);
+    const commands = blockWith("docs/develop/own-program.md", "npm pack");
+    await run("sh", ["-ec", commands], { cwd: clone, timeout: 900 });
+    const packed = readdirSync(clone).find((file) => file.endsWith(".tgz"))!;
+    writeFileSync(join(folder, "package.json"), "{}");
+    await run("npm", ["install", "--no-audit", "--no-fund", join(clone, packed), "typescript@5"], {
+      cwd: folder,
+      timeout: 600,
+    });
+  } finally {
+    rmSync(clone, { recursive: true, force: true });
+  }
 }
