@@ -163,6 +163,17 @@ export type CinderSurroundings = Pick<
   internalTls?: object;
 };
 
+/** What scripts/default_quotas.py copies into the database. */
+const defaultQuotaOptions = [
+  "DEFAULT.quota_volumes",
+  "DEFAULT.quota_snapshots",
+  "DEFAULT.quota_gigabytes",
+  "DEFAULT.quota_backups",
+  "DEFAULT.quota_backup_gigabytes",
+  "DEFAULT.quota_groups",
+  "DEFAULT.per_volume_size_limit",
+];
+
 export function cinder({
   region,
   replicas,
@@ -225,8 +236,9 @@ export function cinder({
     obsoleteCheck: "Service UUIDs",
     migrations: { "db-sync": [manage, "db", "sync"] },
     scriptTargets: { "cinder_internal_tenant.py": ["database", "keystone"] },
-    jobOptions: {},
+    jobOptions: { "default-quotas": defaultQuotaOptions },
     jobs: {
+      "default-quotas": { command: pythonCommand("default_quotas.py"), dependsOn: ["Job/db-sync"] },
       "volume-types": { command: pythonCommand("volume_types.py", ...names), dependsOn: ["Job/db-sync"] },
       ...tenant?.jobs,
     },

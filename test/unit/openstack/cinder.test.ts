@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { cinder } from "../../../components/openstack/cinder";
 import { undeclaredBackends, type VolumeBackend } from "../../../components/openstack/cinder/backends";
 import type { VolumeBackup } from "../../../components/openstack/cinder/backup";
+import { programText } from "../../../components/service/program";
 import { serviceValues } from "../../../components/service/service-values";
 import { around } from "./around";
 
@@ -161,6 +162,20 @@ test("each backend has a volume type before Cinder runs, and the first one is th
   assert.ok(all.workloads.api!.dependsOn!.includes("Job/volume-types"));
   assert.match(conf(all), /^default_volume_type = rbd$/m);
   assert.match(conf(all), /^enabled_backends = rbd,lvm,nfs,files$/m);
+});
+
+test("the Job for default quotas runs again for each option that it copies", () => {
+  const copied = [...programText("default_quotas.py").matchAll(/^ {4}"\w+": "(\w+)",$/gm)];
+  const { jobOptions } = cinder({
+    region: "",
+    replicas: { min: 1, max: 1 },
+    database: { host: "", port: 0 },
+    backends: {},
+  });
+  assert.deepEqual(
+    jobOptions["default-quotas"],
+    copied.map(([, option]) => `DEFAULT.${option}`),
+  );
 });
 
 test("services whose pods there are stay in Cinder's list, by the names that they have there", () => {
