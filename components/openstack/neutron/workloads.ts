@@ -17,6 +17,7 @@ const withFiles = files.map((file) => `--config-file=/etc/neutron/${file}`);
 export const launchers = {
   server: pythonCommand("auth_middleware.py", `${PROGRAMS}/neutron_server.py`),
   agent: pythonCommand("metadata_agent.py"),
+  maintenance: pythonCommand("ovn_maintenance.py"),
   sync: [
     ...pythonCommand("ovn_lock.py", ovnIdentity.file),
     ...pythonCommand("ovn_drop_group.py", ovnIdentity.file),
@@ -70,7 +71,12 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
     // One of them works, which holds a lock in OVN's database.
     maintenance: {
       ...common,
-      command: () => withOvnAddresses(`${environment}/bin/neutron-ovn-maintenance-worker`, ...withFiles),
+      command: () =>
+        withOvnAddresses(
+          ...launchers.maintenance,
+          `${environment}/bin/neutron-ovn-maintenance-worker`,
+          ...withFiles,
+        ),
       scales: "by hand",
       checks: connectedTo(hostOf(args.ovn.northbound), ovnPorts.nb.clients),
     },

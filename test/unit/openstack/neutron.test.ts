@@ -163,6 +163,12 @@ test("until 2025.1 neutron-server runs through the launcher that reads chunked b
   assert.ok(volumes!.programs!.files!.includes("neutron_server.py"));
 });
 
+test("the maintenance worker refreshes the DHCP options of subnets in every release", () => {
+  assert.ok(valuesOf().workloads.api!.volumes!.programs!.files!.includes("ovn_maintenance.py"));
+  const { command } = valuesOf({ release: "2025.1" }).workloads.maintenance!;
+  assert.match(command.join(" "), /\/programs\/ovn_maintenance\.py \S+neutron-ovn-maintenance-worker /);
+});
+
 test("the sync after a restore is told which restore it is for", () => {
   const { command } = valuesOf({ backups: { restoreOf: () => "point" } }).jobs!["ovn-sync"]!;
   assert.match(

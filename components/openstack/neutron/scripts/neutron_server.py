@@ -1,4 +1,4 @@
-"""Runs neutron-server (until 2024.2) so that it reads chunked request bodies, and with the workers of hash_ring.py.
+"""Runs neutron-server (until 2024.2) so that it reads chunked request bodies, with the workers of hash_ring.py and ovn_maintenance.py.
 
 eventlet decodes such bodies but does not set `wsgi.input_terminated`, without which WebOb takes a body of unknown length as empty.
 
@@ -14,6 +14,7 @@ from typing import Any
 import neutron.cmd.eventlet  # noqa: F401
 from eventlet.wsgi import HttpProtocol
 import hash_ring
+import ovn_maintenance  # noqa: F401
 # isort: on
 
 get_environ = HttpProtocol.get_environ
