@@ -317,6 +317,7 @@ function controller({ southbound, ...args }: Args, role: "gateway" | "host"): Wo
         "ovn-chassis.sh",
         "node-address.sh",
         "ovn-uplinks.sh",
+        "ovn-former-networks.sh",
       ),
     },
   };

@@ -44,7 +44,8 @@ async function run(program: string, args: string[], commands: Record<string, str
     `${root}/$1`,
   );
   writeFileSync(join(root, program), text);
-  cpSync(join(programs, "ovn-uplinks.sh"), join(root, "ovn-uplinks.sh"));
+  for (const called of ["ovn-uplinks.sh", "ovn-former-networks.sh"])
+    cpSync(join(programs, called), join(root, called));
   return {
     root,
     run: async (given: string[] = args) => {
@@ -270,6 +271,7 @@ test("a node takes its name, address and bridges, and forgets what it is no long
     "--may-exist add-br br-ex -- set Bridge br-ex datapath_type=netdev",
     "--if-exists del-port eth1 -- add-port br-ex eth1 -- set Interface eth1 external-ids:genestack-uplink=true",
     'set Open_vSwitch . external-ids:ovn-bridge-mappings="physnet1:br-ex,physnet2:br-two"',
+    'set Open_vSwitch . external-ids:genestack-networks="physnet1:br-ex:eth1 physnet2:br-two:"',
     'set Open_vSwitch . external-ids:ovn-cms-options="enable-chassis-as-gw"',
     'set Open_vSwitch . external-ids:ovn-match-northd-version="false"',
   ])
@@ -280,7 +282,49 @@ test("a node takes its name, address and bridges, and forgets what it is no long
   const host = await said("system", "geneve", "host");
   for (const key of ["ovn-bridge-mappings", "ovn-chassis-mac-mappings", "ovn-cms-options"])
     assert.ok(host.includes(`remove Open_vSwitch . external-ids ${key}`), key);
+  const removal = "remove Open_vSwitch . other_config userspace-tso-enable";
+  assert.deepEqual([calls.includes(removal), host.includes(removal)], [false, true]);
 });
+
+/** What is deleted on a node whose bridge br-ex has the uplink eth1, when it is given these networks. */
+async function deletedFor(networks: string[], node: Record<string, string> = {}): Promise<string[]> {
+  const commands = {
+    "ovs-vsctl": `case "$*" in
+      *" get "*) echo "$RECORD" ;;
+      *list-br) printf '%s\\n' br-ex br-int ;;
+      *list-ports*|*list-ifaces*) printf '%s\\n' $PORTS patch-provnet ;;
+      *genestack-uplink=true) echo eth1 ;;
+      *type=patch) echo patch-provnet ;;
+    esac`,
+    "ovs-appctl": 'echo "Cached: 192.0.2.0/24 dev $DEVICE SRC 192.0.2.1"',
+  };
+  const env = { RECORD: '"physnet1:br-ex:eth1"', PORTS: "eth1", DEVICE: "eth0", ...node };
+  const script = await run("ovn-former-networks.sh", ["192.0.2.1", ...networks], commands, env);
+  const { code, stderr, calls } = await script.run();
+  assert.equal(code, 0, stderr);
+  return calls.flatMap((call) => /del-.*/.exec(call) ?? []);
+}
+
+test("an uplink or a bridge is deleted once it is removed from the settings", async () => {
+  assert.deepEqual(await deletedFor(["physnet1:br-ex:eth1"]), []);
+  assert.deepEqual(await deletedFor(["renamed:br-ex:eth1"]), []);
+  assert.deepEqual(await deletedFor(["physnet1:br-ex:"]), ["del-port eth1"]);
+  assert.deepEqual(await deletedFor(["physnet1:br-ex2:"]), ["del-br br-ex"]);
+  assert.deepEqual(await deletedFor([]), ["del-br br-ex"]);
+});
+
+test("an uplink that has moved to another bridge stays there", async () => {
+  assert.deepEqual(await deletedFor(["physnet1:br-ex:", "physnet2:br-two:eth1"], { PORTS: "" }), []);
+});
+
+for (const [bridge, node] of [
+  ["with the node's address", { DEVICE: "br-ex" }],
+  ["with an operator's port", { PORTS: "eth1 storage" }],
+  ["that an earlier version has left behind", { RECORD: "" }],
+] as const)
+  test(`a bridge ${bridge} stays, and so does its uplink`, async () => {
+    assert.deepEqual([await deletedFor([], node), await deletedFor(["physnet1:br-ex:"], node)], [[], []]);
+  });
 
 async function pinAfter(sbctl: string, version: string, flows = "echo flow_count=21") {
   const env = { NODE_NAME: "node-1", NODE_IP: "192.0.2.1", OVN_SB_DB: "ssl:10.96.0.20:6642" };
