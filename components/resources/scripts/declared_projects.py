@@ -1,14 +1,8 @@
-"""Projects of the default domain, and their quotas. Never deletes one: Keystone cannot tell what a project still owns."""
+"""Projects of the default domain. Never deletes one: Keystone cannot tell what a project still owns."""
 
 from cloud_apis import Cloud, Json
-from declared_kind import MARK, Plan, differences
-
-# API -> path and key of a project's quotas.
-QUOTAS = {
-    "compute": ("/os-quota-sets", "quota_set"),
-    "volume": ("/os-quota-sets", "quota_set"),
-    "network": ("/quotas", "quota"),
-}
+from declared_kind import MARK, Plan
+from declared_quotas import Quotas
 
 
 class Projects:
@@ -19,47 +13,32 @@ class Projects:
     def compare(self, declared: dict[str, Json]) -> None:
         for name, wanted in declared.items():
             found = next(iter(self.cloud.identity.get("/projects", name=name, domain_id="default")["projects"]), None)
-            if not found:
-                self.plan.add(f"create project {name}", self.create, name, wanted)
-            elif self.matches(found, wanted):
-                continue
-            elif MARK in found["tags"]:
-                self.plan.refusals += self.below_usage(found, wanted["quotas"].get("volume", {}))
-                self.plan.add(f"update project {name}", self.update, found, wanted)
+            if found:
+                self.compare_one(found, wanted)
             else:
+                self.plan.add(f"create project {name}", self.create, name, wanted)
+
+    def compare_one(self, found: Json, wanted: Json) -> None:
+        quotas = Quotas(self.cloud, found, wanted["quotas"])
+        differs = bool(quotas.changes) or (found["description"] or "") != wanted["description"]
+        if MARK not in found["tags"]:
+            if differs:
                 self.plan.refusals.append(
-                    f"project {name}: exists, was not created by this stack, and has another description or quotas; "
+                    f"project {found['name']}: exists, was not created by this stack, and has another description or quotas; "
                     f"fix: choose another name, or hand it over with `openstack project set --tag {MARK} {found['id']}`"
                 )
-
-    def matches(self, found: Json, wanted: Json) -> bool:
-        for api, limits in wanted["quotas"].items():
-            path, key = QUOTAS[api]
-            if differences(getattr(self.cloud, api).get(f"{path}/{found['id']}")[key], limits):
-                return False
-        return (found["description"] or "") == wanted["description"]
-
-    def below_usage(self, found: Json, limits: Json) -> list[str]:
-        """Cinder refuses such a quota. Nova and Neutron can be forced to accept it."""
-        quotas = self.cloud.volume.get(f"/os-quota-sets/{found['id']}", usage=True)["quota_set"] if limits else {}
-        usage = {name: quotas[name]["in_use"] + quotas[name]["reserved"] for name in limits.keys() & quotas.keys()}
-        return [
-            f"project {found['name']}: its volume quota {name} is below the {used} in use; fix: raise it, or free some first"
-            for name, used in sorted(usage.items())
-            if 0 <= limits[name] < used
-        ]
+        elif differs or quotas.tags() != set(found["tags"]):
+            self.plan.refusals += quotas.below_usage()
+            self.plan.add(f"update project {found['name']}", self.update, found, wanted, quotas)
 
     def create(self, name: str, wanted: Json) -> None:
         fields = {"name": name, "domain_id": "default", "tags": [MARK]}
-        self.update(self.cloud.identity.create("/projects", "project", fields), wanted)
+        created = self.cloud.identity.create("/projects", "project", fields)
+        self.update(created, wanted, Quotas(self.cloud, created, wanted["quotas"]))
 
-    def update(self, found: Json, wanted: Json) -> None:
+    def update(self, found: Json, wanted: Json, quotas: Quotas) -> None:
         # Keystone refuses every change of an immutable project, even to the same value.
         if (found["description"] or "") != wanted["description"]:
             body = {"project": {"description": wanted["description"]}}
             self.cloud.identity.request("PATCH", f"/projects/{found['id']}", json=body)
-        for api, limits in wanted["quotas"].items():
-            path, key = QUOTAS[api]
-            force = {} if api == "volume" else {"force": True}
-            if limits:
-                getattr(self.cloud, api).put(f"{path}/{found['id']}", {key: limits | force})
+        quotas.apply()
