@@ -20,6 +20,13 @@ export interface Difference {
   encrypted?: string[];
 }
 
+/** A change that reverting the setting does not undo, or the removal of such a setting. */
+export interface LastingChange {
+  /** An option, a setting or an object. */
+  what: string;
+  stays: string;
+}
+
 /** An object of a stack. */
 export interface StackObject {
   object: KubeObject;

@@ -6,7 +6,8 @@ import { isIni, parseIni } from "../../releases/catalogue/ini";
 import { tablesOf } from "../../releases/tables";
 import { skippedRelease } from "../../releases/upgrades";
 import { type CatalogueChange, catalogueChangesIn } from "./catalogue";
-import { type Change, type Difference, serviceOf } from "./changes";
+import { type Change, type Difference, type LastingChange, serviceOf } from "./changes";
+import { lastingChangesOf } from "./lasting";
 import { type ResourceChange, resourceChangesIn } from "./resources";
 import { type Restart, restartIn } from "./restarts";
 
@@ -18,6 +19,7 @@ export interface Consequences {
   removed: string[];
   /** Services whose databases are brought to another release. */
   migrations: Migration[];
+  irreversible: LastingChange[];
   catalogue: CatalogueChange[];
   resources: ResourceChange[];
   restarts: Restart[];
@@ -56,6 +58,7 @@ export function consequencesOf({ changes, added, removed, encrypted = [] }: Diff
     lost: changes.filter(losesData).map(({ before }) => describe(before!)),
     ...{ added, removed },
     migrations: lasting.flatMap(migrationIn),
+    irreversible: lastingChangesOf({ changes, added, removed }),
     catalogue: distinct(lasting.flatMap(catalogueChangesIn)),
     resources: changes.flatMap(resourceChangesIn),
     restarts: lasting.flatMap(restartIn),

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubeObject } from "../../components/chart/object";
 import { type Resources, resourcesFile } from "../../components/resources/settings";
-import type { Change } from "./changes";
+import type { Change, LastingChange } from "./changes";
 
 type Kind = keyof Resources;
 type Fields = Record<string, unknown>;
@@ -40,6 +40,29 @@ export function resourceChangesIn(change: Change): ResourceChange[] {
       return fields.length > 0 ? [{ kind, name, action: "update", fields }] : [];
     });
   });
+}
+
+/** Fields that the stack does not reset when they are unset. */
+const keptFields = /^(hosts|availabilityZone|subnets\..+\.allocationPools)$/;
+
+/** The declarations in a change whose removal would keep, or now keeps, what they have created. */
+export function lastingResourceChangesIn(change: Change): LastingChange[] {
+  const [before, after] = [declaredIn(change.before), declaredIn(change.after)];
+  const kinds = (Object.keys(nouns) as Kind[])
+    .filter((kind) => kind !== "projects" && !before[kind] !== !after[kind])
+    .map((kind) => ({
+      what: `genestack:resources.${kind}`,
+      stays: `without this key, the ${nouns[kind]}s stay; to delete them, set it to {}`,
+    }));
+  const single = resourceChangesIn(change).flatMap(({ kind, name, action, fields }) => {
+    const what = `${nouns[kind]} ${name}`;
+    if (kind === "projects" && action !== "update")
+      return [{ what, stays: "once it is no longer declared, it stays with its quotas" }];
+    return fields
+      .filter(({ field, from, to }) => keptFields.test(field) && (from === undefined || to === undefined))
+      .map(({ field }) => ({ what, stays: `once ${field} is unset, its last value stays` }));
+  });
+  return [...kinds, ...single];
 }
 
 const isMap = (value: unknown): value is Fields => typeof value === "object" && !Array.isArray(value);

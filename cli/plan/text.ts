@@ -22,6 +22,10 @@ export function textOf(stack: string, found: Consequences, markdown = false): st
     ],
     ["Services to add", found.added],
     ["Database migrations, after a backup", found.migrations.map(migration)],
+    [
+      "Not undone by a rollback or by removing the setting",
+      found.irreversible.map(({ what, stays }) => `${what}: ${stays}`),
+    ],
     ["Service catalog", found.catalogue.map(catalogueChange)],
     ["Declared resources", found.resources.map(resourceText)],
     ["Restarts", restarts(found.restarts)],

@@ -146,16 +146,25 @@ function downgrade(before: string, after: string, { annotations }: Metadata, set
   ];
 }
 
-/** Refuses an object that the one which is there cannot become. */
-export function checkChange(before: KubeObject, after: KubeObject, fixed: FixedVolumes = {}): void {
+/** Why the object `before` cannot become `after`. Empty if it can. */
+export function impossibleChanges(
+  before: KubeObject,
+  after: KubeObject,
+  fixed: FixedVolumes = {},
+): Impossible[] {
   const { changes, volumes } = kinds[kindOf(after)] ?? {};
   const { name } = after.metadata;
-  const found = [
+  return [
     ...(changes?.(before.spec, after.spec, after.metadata) ?? []),
     ...(volumes
       ? otherSize(volumes.size(before.spec), volumes.size(after.spec), fixed[volumes.claim(name)])
       : []),
   ];
+}
+
+/** Refuses an object that the one which is there cannot become. */
+export function checkChange(before: KubeObject, after: KubeObject, fixed: FixedVolumes = {}): void {
+  const found = impossibleChanges(before, after, fixed);
   if (found.length === 0) return;
   const lines = found.map(({ change, why, remedy }) => `${change}: ${why}\n    fix: ${remedy}`);
   throw new UserError(`this change of ${describe(after)} is not possible`, {

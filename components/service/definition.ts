@@ -6,6 +6,7 @@ import type { Forks } from "../../releases/services";
 import type { Component } from "../../releases/versions";
 import type { ServiceBackends } from "./backend-facts";
 import type { CloudSpec } from "./cloud-spec";
+import type { LastingEffect } from "./lasting";
 import type { ImageNeed, NodeNeed, SecretNeed, SharedVolumeNeed } from "./needs";
 import type { ServiceSettings } from "./settings";
 
@@ -29,6 +30,8 @@ export interface ServiceDefinition<Spec extends CloudSpec = CloudSpec> {
   upstream: Upstream;
   backup?: BackupFacts<Spec>;
   backends?: ServiceBackends;
+  /** Its options and settings whose effect outlives them. */
+  lasting?: readonly LastingEffect[];
   /** Value of the label app.kubernetes.io/name -> node roles whose taints its DaemonSets tolerate. Default: all roles. */
   agentRoles?: Record<string, ("compute" | "network")[]>;
   /** The options that the service sets itself and that decide which option groups exist. */

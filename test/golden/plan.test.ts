@@ -87,7 +87,10 @@ Options
   test("A larger volume", async () => {
     assert.equal(
       await told({ "genestack:database": { storage: { size: "80Gi" } } }),
-      `Sizes
+      `Not undone by a rollback or by removing the setting
+- MariaDB openstack/database: a later update cannot resize volumes from 80Gi to 50Gi, because Kubernetes can only expand them
+
+Sizes
 - database, volume per node: 50Gi -> 80Gi`,
     );
   });

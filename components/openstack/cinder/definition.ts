@@ -29,6 +29,23 @@ export const cinder = {
   endpoints,
   settings: cinderSettings,
   upstream,
+  lasting: [
+    {
+      options: {
+        DEFAULT: [
+          "default_availability_zone",
+          "default_volume_type",
+          "storage_availability_zone",
+          "volume_name_template",
+        ],
+      },
+      stays: "volumes keep the value that they were created with",
+    },
+    {
+      options: { DEFAULT: ["enable_new_services"] },
+      stays: "services that registered as disabled stay so until you enable them",
+    },
+  ],
   backup: { disposable: ["cinder-internal-tenant"] },
   backends: { workload: "api", kinds: backendFacts },
   optionDefaults: backendOptions,

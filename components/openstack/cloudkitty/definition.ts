@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
 import { purgingSettings } from "../../service/settings";
-import { prices } from "./prices";
+import { pricedIn, prices } from "./prices";
 import { upstream } from "./upstream";
 
 export const endpoints = {
@@ -20,4 +20,12 @@ export const cloudkitty = {
   endpoints,
   settings,
   upstream,
+  lasting: [
+    {
+      setting: "cloudkitty.prices",
+      partsIn: pricedIn,
+      stays:
+        "a price that is removed is still charged until you delete it with `openstack rating hashmap mapping delete`",
+    },
+  ],
 } as const satisfies ServiceDefinition<CloudkittySpec>;

@@ -10,7 +10,7 @@ import { greenPool, locksInDatabase } from "../../service/shared-config";
 import { granularities } from "../ceilometer/definitions";
 import { type CloudkittySpec, endpoints } from "./definition";
 import { policies } from "./policies";
-import { metricsFile, namesVolumeTypeIds, type Prices } from "./prices";
+import { metricsFile, namesVolumeTypeIds, type Prices, pricesFile } from "./prices";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface CloudkittyArgs<Given = object> extends OpenStackServiceArgs<Checked<"cloudkitty", Given>> {
@@ -42,7 +42,6 @@ export type CloudkittySurroundings = Pick<
 const file = "cloudkitty.conf";
 const pipelinesFile = "api_paste.ini";
 const metrics = "metrics.yml";
-const pricesFile = "prices.json";
 
 /** The package brings none. */
 const pipelines = `[composite:cloudkitty+keystone]

@@ -1,4 +1,6 @@
 import { z } from "zod";
+import type { KubeObject } from "../../chart/object";
+import { filesIn } from "../../service/lasting";
 
 const cost = z.number().min(0);
 
@@ -11,6 +13,17 @@ export const prices = z.record(
   z.union([cost, z.record(z.string().min(1), z.record(z.string().min(1), cost))]),
 );
 export type Prices = z.output<typeof prices>;
+
+export const pricesFile = "prices.json";
+
+/** What has a price in an object's `pricesFile`, such as `volume.size` and `instance.flavor_name.m1.small`. */
+export function pricedIn(object: KubeObject): string[] {
+  const pathsOf = (priced: object): string[] =>
+    Object.entries(priced).flatMap(([key, value]) =>
+      typeof value === "object" ? pathsOf(value).map((path) => `${key}.${path}`) : [key],
+    );
+  return filesIn(object).flatMap(([file, text]) => (file === pricesFile ? pathsOf(JSON.parse(text)) : []));
+}
 
 /** Whether a price names a volume type by its ID, which scripts/rating_prices.py looks up in Cinder. */
 export function namesVolumeTypeIds(given: Prices = {}): boolean {

@@ -3,6 +3,7 @@ import { images } from "../../../releases/images";
 import type { BackendFacts } from "../../service/backend-facts";
 import type { CloudSpec } from "../../service/cloud-spec";
 import type { ServiceDefinition } from "../../service/definition";
+import { partsByFile } from "../../service/lasting";
 import { hostName, purgingSettings } from "../../service/settings";
 import { upstream } from "./upstream";
 
@@ -51,6 +52,26 @@ export const designate = {
   endpoints,
   settings,
   upstream,
+  lasting: [
+    {
+      options: {
+        DEFAULT: [
+          "default_soa_expire",
+          "default_soa_minimum",
+          "default_soa_refresh_max",
+          "default_soa_refresh_min",
+          "default_soa_retry",
+          "default_ttl",
+        ],
+      },
+      stays: "zones keep the value that they were created with",
+    },
+    {
+      setting: "designate.pools",
+      partsIn: partsByFile(/^pool-(.+)\.json$/),
+      stays: "a pool that is removed stays in Designate's database, without DNS servers",
+    },
+  ],
   backup: { restorableAlone: true },
   backends: { workload: "worker", kinds: [pools] },
   images: ({ settings }) => [images(settings.imageRegistry).bind],

@@ -30,6 +30,12 @@ export const glance = {
   endpoints,
   settings,
   upstream,
+  lasting: [
+    {
+      options: { DEFAULT: ["hashing_algorithm"], glance_store: ["default_backend"] },
+      stays: "images keep the value that they were uploaded with",
+    },
+  ],
   backup: { disposable: ["glance-limits"], restorableAlone: true },
   backends: { workload: "api", kinds: [storeFacts] },
   optionDefaults: ({ settings }) => {

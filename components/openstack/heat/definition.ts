@@ -27,5 +27,11 @@ export const heat = {
   endpoints,
   settings,
   upstream,
+  lasting: [
+    {
+      options: { DEFAULT: ["deferred_auth_method", "encrypt_parameters_and_properties"] },
+      stays: "stacks keep the value that they were created with",
+    },
+  ],
   backup: { keys: ["heat-encryption"], restorableAlone: true },
 } as const satisfies ServiceDefinition<HeatSpec>;

@@ -61,6 +61,20 @@ export const ironic = {
   endpoints,
   settings,
   upstream,
+  lasting: [
+    {
+      options: {
+        DEFAULT: [
+          "default_boot_interface",
+          "default_deploy_interface",
+          "default_inspect_interface",
+          "default_network_interface",
+          "default_resource_class",
+        ],
+      },
+      stays: "nodes keep the value that they were enrolled with",
+    },
+  ],
   backup: { disposable: ["ironic-network"] },
   check,
   imageNeeds,

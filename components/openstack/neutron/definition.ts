@@ -3,6 +3,7 @@ import { type BackendFacts, listedIn } from "../../service/backend-facts";
 import type { ServiceDefinition } from "../../service/definition";
 import type { NodeNeed } from "../../service/needs";
 import type { Network } from "../ovn/network";
+import { lasting } from "./lasting";
 import { networkOf, neutronSettings, type NeutronSpec } from "./settings";
 import { upstream } from "./upstream";
 
@@ -52,6 +53,7 @@ export const neutron = {
   endpoints,
   settings: neutronSettings,
   upstream,
+  lasting,
   backup: { disposable: ["ovn-tls", "ovn-node-ca"] },
   backends: { workload: "api", kinds: [providerNetworks, networkTypes] },
   agentRoles: { neutron: ["network", "compute"], ovn: ["network", "compute"] },

@@ -1,4 +1,5 @@
 import type { ServiceDefinition } from "../../service/definition";
+import { lasting } from "./lasting";
 import { imageNeeds, nodeNeeds } from "./needs";
 import {
   checkVolumes,
@@ -24,6 +25,7 @@ export const nova = {
   endpoints,
   settings: novaSettings,
   upstream,
+  lasting,
   backup: { disposable: ["nova-limits", "nova-node-certificates", "nova-node-ca"] },
   agentRoles: { nova: ["compute"] },
   wrongSettings: wrongGroupNames,

@@ -1,6 +1,7 @@
 import { images } from "../../../releases/images";
 import { type BackendFacts, listedIn } from "../../service/backend-facts";
 import type { ServiceDefinition } from "../../service/definition";
+import { partsByFile } from "../../service/lasting";
 import { amphoraImageOf, amphoraSecret, checkAmphorae, octaviaSettings, type OctaviaSpec } from "./settings";
 import { upstream } from "./upstream";
 
@@ -30,6 +31,26 @@ export const octavia = {
   endpoints,
   settings: octaviaSettings,
   upstream,
+  lasting: [
+    {
+      options: {
+        api_settings: [
+          "default_listener_ciphers",
+          "default_listener_tls_versions",
+          "default_provider_driver",
+        ],
+        controller_worker: ["loadbalancer_topology"],
+        haproxy_amphora: ["timeout_client_data", "timeout_member_connect", "timeout_member_data"],
+      },
+      stays: "load balancers and listeners keep the value that they were created with",
+    },
+    {
+      setting: "octavia.amphora",
+      partsIn: partsByFile(/^(amphora)\.json$/),
+      stays:
+        "once it is removed, the amphorae, their network, flavor and image, and the unlimited quotas of Octavia's project stay",
+    },
+  ],
   backup: { optionalKeys: ({ settings }) => (settings.octavia.amphora ? [amphoraSecret] : []) },
   backends: { workload: "api", kinds: [providers] },
   check: checkAmphorae,
