@@ -33,6 +33,7 @@ export const restore = z
     at: z.string().regex(/^\d{8}T\d{6}Z$/, "a time such as 20261222T093000Z"),
     /** Default: all. */
     services: z.array(z.enum(restorable)).min(1),
+    asIs: z.boolean(),
     /** Written by `genestack restore`, see `Restore`. */
     rerunJobs: z.record(z.string(), z.string()),
   })

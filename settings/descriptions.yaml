@@ -333,6 +333,10 @@ restore.services:
   description: Services whose databases are restored.
   default: All
   example: [glance]
+restore.asIs:
+  description: Takes the backup as it is. Current passwords, owners and attachments are not kept, and nothing is frozen.
+  default: "`false`"
+  example: true
 restore.rerunJobs:
   description: For each service, the last restore after which its Jobs must run again.
   default: All Jobs run again

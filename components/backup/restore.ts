@@ -5,6 +5,8 @@ export interface Restore {
   at?: string;
   /** Whose databases return, each named as its service. Default: all. */
   services?: string[];
+  /** Without the safeguards, which keep current access and attachments. */
+  asIs?: boolean;
   /**
    * By service, the name of the last restore that undid the work of its Jobs. Jobs run again only when their entry changes.
    * Ignored unless the entry `backup` names this restore, so that it cannot outlive a manual edit of `point` or `at`.
@@ -12,6 +14,9 @@ export interface Restore {
    */
   rerunJobs?: Record<string, string>;
 }
+
+/** Where the pods of backups and restores keep their files. */
+export const workFolder = "/var/lib/backup";
 
 /** In the commands of the CronJob backup-direct-restore, for `genestack restore` to replace. */
 export const placeholder = { point: "POINT", at: "TIME", services: ["SERVICES"] } satisfies Restore;

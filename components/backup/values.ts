@@ -3,7 +3,7 @@ import { cacheLogin } from "../service/cache-access";
 import { withMemoryLimit } from "../infrastructure/resources";
 import { keysPod } from "../service/keys";
 import { isRecent, PROGRAMS, programs, programText, pythonCommand } from "../service/program";
-import { hasScript } from "../service/script-files";
+import { scriptNames } from "../service/script-files";
 import {
   type EnvValues,
   type PodValues,
@@ -13,7 +13,7 @@ import {
   type WorkloadValues,
 } from "../service/values";
 import type { BackupsArgs } from "./index";
-import { placeholder, type Restore, restoreName } from "./restore";
+import { placeholder, type Restore, restoreName, workFolder } from "./restore";
 import { encryptionKeyOf, hasLog, targetAccess, targetConfiguration } from "./target";
 
 /** How the server of databases is reached. */
@@ -27,7 +27,7 @@ export interface DatabaseAccess {
 }
 
 const configurationFile = "backup.json";
-const work: VolumeValues = { path: "/var/lib/backup" };
+const work: VolumeValues = { path: workFolder };
 const defaultRequests = { cpu: "100m", memory: "128Mi" };
 
 /** The values of charts/openstack-service for what saves and restores the data of a cloud. */
@@ -36,7 +36,12 @@ export function backupValues(args: BackupsArgs, database: DatabaseAccess): Servi
   const jobs: Record<string, PodValues> = {
     ...keyJob(args),
     // With other releases of services it is another Job, which runs before their migrations.
-    before: savePod(args, database, "before", restore ? [restoreName(restore)] : []),
+    before: savePod(
+      args,
+      database,
+      "before",
+      restore ? [restoreName(restore), ...(restore.services ?? [])] : [],
+    ),
     ...(restore ? { restore: restoreJob(args, database, restore) } : {}),
   };
   const keepVariables = [
@@ -167,17 +172,23 @@ const unlessFinished = (command: string[]): string[] => [
 const restoreScripts = [
   "restore-databases.sh",
   "advance-counters.sh",
+  "apply-safeguards.sh",
+  "safeguard-procedures.sql",
   "scratch-server.sh",
   "replay-log.sh",
   "dump-databases.sh",
   "schema-versions.sh",
 ];
 
-/** SQL that restore-databases.sh runs in a service's restored database, before the swap. */
+/** What commands run in the containers of a restore. */
+const commandScripts = ["review-restore.sh", "findings.sh", "freeze-in-use.sh"];
+
+/** SQL that apply-safeguards.sh runs in the restored databases of the services, such as nova and nova_api. */
 const safeguardsOf = ({ releases }: BackupsArgs): string[] =>
-  Object.keys(releases)
-    .map((service) => `${service}-safeguard.sql`)
-    .filter(hasScript);
+  scriptNames.filter((name) => {
+    const [, service = ""] = /^([a-z]+)\w*-(prepare|safeguard)\.sql$/.exec(name) ?? [];
+    return service in releases;
+  });
 
 export const cachesOf = ({ cache, tokenCache }: BackupsArgs): Cache[] =>
   tokenCache ? [cache, tokenCache] : [cache];
@@ -191,16 +202,22 @@ function restoreJob(args: BackupsArgs, database: DatabaseAccess, restore: Restor
   const state = "restore-state.sh";
   const fetch = pythonCommand("restore_points.py", "fetch", point, work.path, ...services);
   const reachCache = pythonCommand("restore_points.py", "reach", ...cacheServers(args));
-  const load = bashCommand("restore-databases.sh", `--host=${database.host}`, work.path, name, ...services);
+  const server = `--host=${database.host}`;
+  const load = bashCommand("restore-databases.sh", server, work.path, name, ...services);
   const keysAndCache = pythonCommand("restore_points.py", "finish", work.path, ...cacheServers(args));
   const login = args.tokenCache?.login && cacheLogin(args.tokenCache.login);
-  const common = pod(args, database.root, [state, ...restoreScripts, ...safeguardsOf(args)], login?.env);
+  const common = pod(
+    args,
+    database.root,
+    [state, ...restoreScripts, ...commandScripts, ...safeguardsOf(args)],
+    [...(login?.env ?? []), { name: "AS_IS", value: `${restore.asIs ?? false}` }],
+  );
   return {
     ...common,
     volumes: { ...common.volumes, ...login?.volumes },
     // In the order of their names.
     init: {
-      "0-check": { image: mariadb, command: bashCommand(state, "check", database.host, name, finishedFile) },
+      "0-check": { image: mariadb, command: bashCommand(state, server, "check", name, finishedFile) },
       // Otherwise the restore would fail after the swap.
       "1-cache": { image: openstack, command: unlessFinished(reachCache) },
       "1-fetch": { image: openstack, command: unlessFinished(fetch) },
@@ -208,7 +225,7 @@ function restoreJob(args: BackupsArgs, database: DatabaseAccess, restore: Restor
       "3-keys": { image: openstack, command: unlessFinished(keysAndCache) },
     },
     image: mariadb,
-    command: unlessFinished(bashCommand(state, "finish", database.host)),
+    command: unlessFinished(bashCommand(state, server, "finish")),
     rules: secretRules(args, "get", "patch"),
     // There is always a way back.
     dependsOn: ["Job/before"],

@@ -1,4 +1,6 @@
+import { holderVariable } from "../../lib/cloud-lock";
 import type { Settings } from "../../settings/schema";
+import { unfinishedProblem } from "../backup/unfinished";
 import type { Cluster } from "./cluster";
 import type { Finding } from "./finding";
 
@@ -22,4 +24,11 @@ export function checkBackups({ secrets }: Pick<Cluster, "secrets">, { backup }: 
       blocks: "every update",
     },
   ];
+}
+
+/** It blocks nothing, because an update may be what the restore needs. */
+export function checkUnfinishedRestore({ unfinishedRestore }: Pick<Cluster, "unfinishedRestore">): Finding[] {
+  const isPartOfIt = process.env[holderVariable]?.startsWith("`genestack restore");
+  if (!unfinishedRestore || isPartOfIt) return [];
+  return [{ ...unfinishedProblem(unfinishedRestore), blocks: "nothing", warnsAlways: true }];
 }

@@ -1,5 +1,6 @@
 import { type Kubectl, kubectlWith } from "../../lib/kubectl";
 import type { Settings } from "../../settings/schema";
+import { readUnfinishedRestore, type UnfinishedRestore } from "../backup/unfinished";
 import type { KubeObject } from "../chart";
 import { namespacesOf, shippedReleaseAnnotation } from "../infrastructure/namespace";
 import { keyringFindings } from "./ceph";
@@ -68,6 +69,7 @@ export interface Cluster {
   ovnReplicas?: OvnReplica[];
   /** Problems with `genestack:ceph`. They are found while reading, so that no keyring is kept. */
   ceph?: Finding[];
+  unfinishedRestore?: UnfinishedRestore;
   /** Whether we may make definitions and roles, as only an administrator of the cluster may. */
   mayManage: boolean;
 }
@@ -111,6 +113,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     ovnReplicas,
     prometheusOperator,
     [namespace],
+    unfinishedRestore,
     may,
   ] = await Promise.all([
     readNodes,
@@ -160,6 +163,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
       ? readPrometheusOperator(kubectl)
       : undefined,
     items(kubectl, "namespaces", "--field-selector=metadata.name=openstack"),
+    readUnfinishedRestore(kubectl),
     // It exits with 1 for a "no".
     kubectl("auth", "can-i", "*", "*", "--all-namespaces").catch(() => "no"),
   ]);
@@ -194,6 +198,7 @@ export async function readCluster(settings: Settings, kubectl: Kubectl = kubectl
     ],
     ovnReplicas,
     prometheusOperator,
+    unfinishedRestore,
     mayManage: may.trim() === "yes",
   };
 }

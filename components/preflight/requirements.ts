@@ -1,6 +1,6 @@
 import type { Spec } from "../../settings/footprints";
 import { DEFAULT_KUBE_VERSION, type KubeObject } from "../chart/object";
-import { checkBackups } from "./backups";
+import { checkBackups, checkUnfinishedRestore } from "./backups";
 import type { Cluster } from "./cluster";
 import { checkControllers } from "./controllers";
 import { checkDomain } from "./domain";
@@ -45,6 +45,7 @@ export async function findingsOn(
     ...(cluster.mayManage ? [] : [unprivileged]),
     ...checkStorage(cluster, chosen),
     ...checkBackups(cluster, settings),
+    ...checkUnfinishedRestore(cluster),
     ...checkSecrets(cluster, chosen, rendered),
     ...checkKeys(cluster, chosen),
     ...checkFilledSecrets(cluster, chosen),

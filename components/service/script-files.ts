@@ -10,6 +10,8 @@ export const scriptFiles = readdirSync(components, { recursive: true, encoding: 
 
 const paths = new Map(scriptFiles.map((path) => [basename(path), path]));
 
+export const scriptNames = [...paths.keys()].sort();
+
 export const hasScript = (name: string): boolean => paths.has(name);
 
 export function scriptPath(name: string): string {

@@ -54,6 +54,7 @@ export const standardSet = [
   "test/services/related.test.ts",
   "test/services/roles.test.ts",
   "test/services/safeguards.test.ts",
+  "test/services/safeguards-access.test.ts",
   "test/services/slow-clients.test.ts",
   "test/e2e/1-image-contents.test.ts",
   "test/e2e/1-instance.test.ts",

@@ -1,30 +1,12 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
-import { programText } from "../../components/service/program";
-import { sql } from "../support/cloud";
+import { dropCopies, safeguard } from "../support/safeguards";
 
-/* What a restore changes before the swap, on empty copies of the services' real tables. */
+/* What keeps the services from acting on outdated rows after a restore. */
 
-const drop = "DROP DATABASE IF EXISTS test_restored; DROP DATABASE IF EXISTS live_restored";
-afterEach(() => sql(drop));
+afterEach(dropCopies);
 
-/** Runs a service's safeguard on the rows that two scripts insert, and returns the lines of a query. */
-async function safeguard(service, tables, { restored, live = "DO 0", query }) {
-  const fill = (database, rows) =>
-    `CREATE DATABASE ${database}; USE ${database};
-    ${tables.map((table) => `CREATE TABLE ${table} LIKE ${service}.${table};`).join("")} ${rows};`;
-  const output = await sql(`${drop}; SET sql_mode = '';
-    ${fill("live_restored", live)} ${fill("test_restored", restored)} SET sql_mode = DEFAULT;
-    ${programText(`${service}-safeguard.sql`).replaceAll(` ${service}.`, " live_restored.")} ${query}`);
-  return output.trim().split("\n");
-}
-
-const nova = (rows) =>
-  safeguard(
-    "nova",
-    ["instances", "instance_system_metadata", "migrations", "services", "compute_nodes"],
-    rows,
-  );
+const nova = (rows) => safeguard("nova", rows);
 const instances = "INSERT instances (uuid, host, deleted) VALUES";
 const reasons = "INSERT instance_system_metadata (instance_uuid, `key`, value, deleted) VALUES";
 const moved = "Moved since the restored backup to";
@@ -133,7 +115,7 @@ test("Compute nodes stay drained, undrained or forced down", async () => {
 
 test("Bare metal nodes with another instance or state are put into maintenance", async () => {
   const insert = "INSERT nodes (uuid, provision_state, instance_uuid, maintenance) VALUES";
-  const held = await safeguard("ironic", ["nodes"], {
+  const held = await safeguard("ironic", {
     restored: `${insert} ('same', 'available', NULL, 0), ('deployed', 'available', NULL, 0), ('reused', 'active', 'a', 0),
       ('unenrolled', 'available', NULL, 0)`,
     live: `${insert} ('same', 'available', NULL, 0), ('deployed', 'active', NULL, 0), ('reused', 'active', 'b', 0)`,
@@ -144,7 +126,7 @@ test("Bare metal nodes with another instance or state are put into maintenance",
 
 test("A repeated restore keeps that maintenance", async () => {
   const insert = "INSERT nodes (uuid, provision_state, maintenance, maintenance_reason) VALUES";
-  const held = await safeguard("ironic", ["nodes"], {
+  const held = await safeguard("ironic", {
     restored: `${insert} ('deployed', 'available', 0, NULL)`,
     live: `${insert} ('deployed', 'available', 1, 'Its state or instance has changed since the restored backup')`,
     query: "SELECT maintenance FROM nodes",
@@ -152,17 +134,17 @@ test("A repeated restore keeps that maintenance", async () => {
   assert.deepEqual(held, ["1"]);
 });
 
-test("No bare metal node is put into maintenance for an empty database", async () => {
-  const held = await safeguard("ironic", ["nodes"], {
+test("Without current rows, every bare metal node is put into maintenance", async () => {
+  const held = await safeguard("ironic", {
     restored: "INSERT nodes (uuid, provision_state, maintenance) VALUES ('one', 'active', 0)",
     query: "SELECT maintenance FROM nodes",
   });
-  assert.deepEqual(held, ["0"]);
+  assert.deepEqual(held, ["1"]);
 });
 
 test("Ironic does not end that maintenance when a node's BMC answers again", async () => {
   const insert = "INSERT nodes (uuid, provision_state, maintenance, fault) VALUES";
-  const faults = await safeguard("ironic", ["nodes"], {
+  const faults = await safeguard("ironic", {
     restored: `${insert} ('deployed', 'available', 1, 'power failure'), ('same', 'available', 1, 'power failure')`,
     live: `${insert} ('deployed', 'active', 0, NULL), ('same', 'available', 0, NULL)`,
     query: "SELECT maintenance, fault FROM nodes ORDER BY uuid",
@@ -174,7 +156,7 @@ test("Neutron's changed resources get revision numbers above those in OVN", asyn
   const insert = "INSERT standardattributes (id, resource_type, revision_number, created_at) VALUES";
   const ports = (...revisions) =>
     `${insert} ${revisions.map((revision, index) => `(${index + 1}, 'ports', ${revision}, '2030-01-01')`)}`;
-  const revisions = await safeguard("neutron", ["standardattributes"], {
+  const revisions = await safeguard("neutron", {
     // Unchanged, changed, changed by an earlier restore, older than the backup, and deleted.
     restored: ports(5, 5, 5, 5, 5),
     live: ports(5, 7, 1007, 2),
@@ -184,7 +166,7 @@ test("Neutron's changed resources get revision numbers above those in OVN", asyn
 });
 
 test("The heartbeats of amphorae count as new", async () => {
-  const recent = await safeguard("octavia", ["amphora_health"], {
+  const recent = await safeguard("octavia", {
     restored: "INSERT amphora_health (amphora_id, last_update) VALUES ('old', '2020-01-01')",
     query: "SELECT amphora_id FROM amphora_health WHERE last_update > UTC_TIMESTAMP() - INTERVAL 1 MINUTE",
   });
@@ -195,7 +177,7 @@ test("A lease keeps the later of its two ends", async () => {
   const leases = (extended, shortened) =>
     `INSERT leases (id, end_date) VALUES ('extended', '${extended}-01-01'), ('shortened', '${shortened}-01-01');
     INSERT events (id, lease_id, event_type, time) SELECT id, id, 'end_lease', end_date FROM leases`;
-  const ends = await safeguard("blazar", ["leases", "events"], {
+  const ends = await safeguard("blazar", {
     restored: leases(2030, 2030),
     live: leases(2031, 2029),
     query: "SELECT id, YEAR(end_date), YEAR(time) FROM leases JOIN events USING (id) ORDER BY 1",
@@ -207,7 +189,7 @@ test("A postponed lease keeps its new start", async () => {
   const lease = (year) =>
     `INSERT leases (id, start_date) VALUES ('one', '${year}-01-01');
     INSERT events (id, lease_id, event_type, time) SELECT id, id, 'start_lease', start_date FROM leases`;
-  const starts = await safeguard("blazar", ["leases", "events"], {
+  const starts = await safeguard("blazar", {
     restored: lease(2030),
     live: lease(2031),
     query: "SELECT YEAR(start_date), YEAR(time) FROM leases JOIN events USING (id)",
@@ -218,7 +200,7 @@ test("A postponed lease keeps its new start", async () => {
 test("An archive policy keeps its current retention", async () => {
   const policy = (points) =>
     `INSERT archive_policy (name, definition) VALUES ('low', '[{"points": ${points}}]')`;
-  const definitions = await safeguard("gnocchi", ["archive_policy"], {
+  const definitions = await safeguard("gnocchi", {
     restored: policy(30),
     live: policy(365),
     query: "SELECT definition FROM archive_policy",
@@ -226,7 +208,7 @@ test("An archive policy keeps its current retention", async () => {
   assert.deepEqual(definitions, ['[{"points": 365}]']);
 });
 
-const cinder = (rows) => safeguard("cinder", ["volumes", "quota_usages", "volume_admin_metadata"], rows);
+const cinder = (rows) => safeguard("cinder", rows);
 
 test("A volume that has grown since keeps its size, and its project's usage is recounted", async () => {
   const volumes = (grown, same) =>
@@ -255,7 +237,7 @@ test("The deletion of a volume is resumed unless it has failed", async () => {
   const insert = "INSERT volumes (id, status, deleted) VALUES";
   const statuses = await cinder({
     restored: `${insert} ('1', 'deleting', 0), ('2', 'deleting', 0), ('3', 'deleting', 0)`,
-    live: `${insert} ('1', 'in-use', 0), ('2', 'deleting', 0), ('3', 'deleted', 1)`,
+    live: `${insert} ('1', 'error_deleting', 0), ('2', 'deleting', 0), ('3', 'deleted', 1)`,
     query: "SELECT status FROM volumes ORDER BY id",
   });
   assert.deepEqual(statuses, ["available", "deleting", "deleting"]);
@@ -266,7 +248,7 @@ test("Freezer's jobs that have been completed, stopped or deleted since do not s
     `INSERT jobs (id, schedule, deleted) VALUES ${rows.map(
       ([status, deleted = 0], id) => `(${id}, '{"status": "${status}", "event": "start"}', ${deleted})`,
     )}`;
-  const schedules = await safeguard("freezer", ["jobs"], {
+  const schedules = await safeguard("freezer", {
     restored: jobs(["running"], ["scheduled"], ["scheduled"], ["scheduled"]),
     live: jobs(["completed"], ["stop"], ["scheduled", 1], ["running"]),
     query: "SELECT schedule FROM jobs ORDER BY id",

@@ -22,7 +22,7 @@ log() {
     1'
 }
 mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
-# Statements fail on what a dump excludes: accounts, the record of restores, and staging databases that a restore drops.
-excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*$staging_suffix')"
+# Statements fail on what a dump excludes: accounts, the records of restores, and staging databases that a restore drops.
+excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1032 .*'findings'|1008 .*$staging_suffix')"
 if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp "$excluded"; then exit 1; fi
 bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"

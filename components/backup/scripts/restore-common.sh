@@ -14,3 +14,18 @@ finished_restores() {
   pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
   sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" 2>/dev/null || true
 }
+
+# Prints the SQL that apply-safeguards.sh runs for a database. Most have only one of the files, or none.
+safeguards_of() {
+  local file files=("${0%/*}/$1-prepare.sql")
+  [ "${AS_IS:-}" = true ] || files+=("${0%/*}/$1-safeguard.sql")
+  for file in "${files[@]}"; do [ ! -e "$file" ] || cat "$file"; done
+}
+
+# Lists the tables that such SQL uses, which it names in lines that begin with "-- Tables: ".
+tables_of() { sed --quiet 's/^-- Tables: //p' <<<"$1" | tr ' ' '\n' | sort --unique; }
+
+# tables_in DATABASE TABLE... lists those of the tables that exist, with the caller's `sql`.
+tables_in() {
+  sql "SELECT table_name FROM information_schema.tables WHERE table_schema = '$1' AND table_name IN ($(printf "'%s'," "${@:2}")NULL)"
+}

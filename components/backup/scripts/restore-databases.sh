@@ -25,7 +25,11 @@ restored=@new$attempt replaced=@old$attempt
 drop "$staging_suffix"
 
 sql "CREATE DATABASE IF NOT EXISTS genestack;
-  CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
+  CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB;
+  CREATE TABLE IF NOT EXISTS genestack.findings (
+    number SERIAL PRIMARY KEY, restore VARCHAR(255) NOT NULL, db VARCHAR(64) NOT NULL,
+    outcome VARCHAR(16), kind VARCHAR(64), id VARCHAR(255), name TEXT, owners MEDIUMTEXT, remedy MEDIUMTEXT
+  ) ENGINE=InnoDB CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"
 # An earlier attempt may have swapped the tables and failed afterwards.
 ended=$(sql "SELECT ended FROM genestack.restores WHERE name = '$restore'")
 if [ -n "$ended" ]; then
@@ -85,16 +89,29 @@ end_other_sessions() {
 }
 end_other_sessions
 
-# Some services act on outdated rows by themselves. A safeguard may read the current tables, whose loss must not stop a restore.
-for new in $filled; do
-  safeguard=${0%/*}/${new%"$restored"}-safeguard.sql
-  [ ! -e "$safeguard" ] || mariadb "${server[@]}" "$new" <"$safeguard" ||
-    echo "${safeguard##*/} was not applied; see docs/recover/restore.md#effects-on-running-resources" >&2
+# Of attempts that failed before their swap.
+sql "DELETE FROM genestack.findings WHERE restore NOT IN (SELECT name FROM genestack.restores)"
+names=NULL
+# Keystone's come last, because a password that changes between them and the swap is lost.
+for new in $(grep --invert-match ^keystone@ <<<"$filled") $(grep ^keystone@ <<<"$filled"); do
+  names+=",'${new%"$restored"}'"
+  bash "${0%/*}/apply-safeguards.sh" "${new%"$restored"}" "$new" "$restore" "${server[@]}" || {
+    echo "The safeguards for ${new%"$restored"} failed, so no data was replaced." >&2
+    echo "  fix: restore again, or without safeguards: genestack restore --as-is" >&2
+    exit 1
+  }
 done
+
+# What was frozen at the time of the backup is frozen again if the backup is taken as it is. Names begin with the backup's time.
+in_backup=FALSE
+[ "${AS_IS:-}" != true ] || in_backup="outcome = 'frozen' AND restore IN (
+  SELECT name FROM genestack.restores WHERE DATE_FORMAT(ended, '%Y%m%dT%H%i%sZ') <= '$restore')"
 
 end_other_sessions
 sql "SET lock_wait_timeout = 60; RENAME TABLE $(paste --serial --delimiters=, <<<"$all");
-  INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP())"
+  INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP());
+  DELETE FROM genestack.findings WHERE db IN ($names) AND restore <> '$restore' AND NOT ($in_backup)"
 drop "$restored"
 drop "$replaced"
+sql "SELECT CONCAT(outcome, ': ', kind, ': ', COUNT(*)) FROM genestack.findings WHERE restore = '$restore' GROUP BY outcome, kind"
 echo "$restore: done"

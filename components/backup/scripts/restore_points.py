@@ -1,13 +1,14 @@
 """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/operate/backups.md.
 
 Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.sh has written to FOLDER
-       restore_points.py before FOLDER [RESTORE]    the same, before schema migrations or a restore
+       restore_points.py before FOLDER [RESTORE [SERVICE...]]    the same, before schema migrations or a restore
        restore_points.py follow FOLDER              uploads what follow-databases.sh writes to FOLDER, until it is stopped
        restore_points.py list
        restore_points.py fetch POINT FOLDER [SERVICE...]    POINT: a name, a time within a log, or `latest`
                                                             SERVICE: whose databases to restore, by default all
        restore_points.py reach SERVER...            fails unless memcached accepts a connection at each HOST:PORT
        restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
+       restore_points.py flush SERVER...            only flushes them
 """
 
 import errno
@@ -47,10 +48,12 @@ def prune() -> None:
         backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
 
 
-def before(folder: str, restore: str = "") -> None:
+def before(folder: str, restore: str = "", *services: str) -> None:
     work = pathlib.Path(folder)
     is_next = restore and restore not in (work / "restores").read_text().splitlines()
-    backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}" if is_next else "before an update")
+    # `genestack restore --undo` reads the services from the reason.
+    scope = f" ({', '.join(services)})" if services else ""
+    backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}{scope}" if is_next else "before an update")
     backup_releases.write(work, backup_releases.until_restored() if is_next else backup_store.configuration()["releases"])
 
 
@@ -77,14 +80,14 @@ def finish(folder: str, *servers: str) -> None:
     releases = backup_store.configuration()["releases"]
     if backup_releases.read() != releases:
         backup_releases.write(pathlib.Path(folder), releases)
+    flush(*servers)
+
+
+def flush(*servers: str) -> None:
     for server in servers:
-        flush_cache(server)
-
-
-def flush_cache(server: str) -> None:
-    with backup_retry.memcached(server) as connection:
-        connection.sendall(b"flush_all\r\n")
-        print(f"{server}: {connection.recv(64).decode().strip()}")
+        with backup_retry.memcached(server) as connection:
+            connection.sendall(b"flush_all\r\n")
+            print(f"{server}: {connection.recv(64).decode().strip()}")
 
 
 def main(action: str, *arguments: str) -> None:
@@ -96,6 +99,7 @@ def main(action: str, *arguments: str) -> None:
         "fetch": backup_fetch.fetch,
         "reach": reach,
         "finish": finish,
+        "flush": flush,
     }
     try:
         actions[action](*arguments)

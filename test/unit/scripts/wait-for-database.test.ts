@@ -48,7 +48,7 @@ for (const command of [
   ["dump-databases.sh", "work", "--host=database"],
   ["follow-databases.sh", "work", "--host=database"],
   ["count-rows.sh", "20261222T093000Z", "--host=database"],
-  ["restore-state.sh", "check", "database", "latest", "finished"],
+  ["restore-state.sh", "--host=database", "check", "latest", "finished"],
   ["restore-databases.sh", "--host=database", "work", "latest"],
 ])
   test(`${command[0]} names the address and the likely cause at the deadline`, async () => {
