@@ -13,8 +13,10 @@ export class JobFailed extends UserError {
 export interface CronJob {
   spec: { jobTemplate: { spec: JobSpec } };
 }
-interface Container {
+export interface Container {
+  name?: string;
   command: string[];
+  env?: { name: string; value?: string }[];
 }
 interface JobSpec {
   template: { metadata: object; spec: { initContainers?: Container[]; containers: [Container] } };

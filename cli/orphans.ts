@@ -1,6 +1,7 @@
 import { messageOf } from "../lib/error";
 import { withCloudLock } from "./cloud-lock";
 import { type JsonOption, UsageError } from "./command";
+import { textOfConflicts } from "./orphans/conflicts";
 import { type Findings, findOrphans, type Orphan } from "./orphans/find";
 import { printJson, withLogOnStderr, withProgress } from "./output";
 import { confirm, requireTerminal } from "./update/prompt";
@@ -23,22 +24,26 @@ export async function orphans(options: JsonOption & { remove?: boolean; yes?: bo
 const search = (): Promise<Findings> => withProgress("Looking for orphans", findOrphans);
 
 /** Lists the orphans after a restore. Never throws: the restore itself has succeeded. */
-export async function printOrphans(): Promise<void> {
+export async function printOrphans(): Promise<Findings | undefined> {
   try {
-    printWithHint(await search());
+    const findings = await search();
+    printWithHint(findings);
+    return findings;
   } catch (error) {
     console.error(`Cannot list orphans: ${messageOf(error)}\nRun \`genestack orphans\` later.`);
+    return undefined;
   }
 }
 
 const describe = ({ kind, id, location }: Orphan): string => `${kind} ${id} (${location})`;
 const removable = ({ orphans }: Findings): Orphan[] => orphans.filter(({ keep }) => !keep);
 
-function print({ orphans, notInspected }: Findings): void {
+function print({ orphans, notInspected, conflicts }: Findings): void {
   console.log(orphans.length === 0 ? "No orphans found." : "Orphans:");
   for (const orphan of orphans)
     console.log(`  ${describe(orphan)}${orphan.keep ? `, kept: ${orphan.keep}` : ""}`);
   if (notInspected.length > 0) console.log(["Not inspected:", ...notInspected].join("\n  "));
+  if (conflicts.length > 0) console.log(textOfConflicts(conflicts));
 }
 
 function printWithHint(findings: Findings): void {

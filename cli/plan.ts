@@ -3,6 +3,7 @@ import { printJson, withProgress } from "./output";
 import { consequencesOf } from "./plan/consequences";
 import { differenceFromCloud, differenceFromCommit } from "./plan/preview";
 import { foldedObjects, textOf } from "./plan/text";
+import { warnOfUnfinishedRestore } from "./restore/unfinished";
 import { chooseStack, shortName, stackFolder } from "./stack";
 
 interface PlanOptions extends StackOption, JsonOption {
@@ -15,6 +16,7 @@ interface PlanOptions extends StackOption, JsonOption {
 export async function plan(options: PlanOptions): Promise<number> {
   const { against, policyPack = [] } = options;
   const stack = await chooseStack(options.stack);
+  if (against === undefined) await warnOfUnfinishedRestore();
   const difference = await withProgress("Previewing", () =>
     against === undefined
       ? differenceFromCloud(stackFolder(), stack, policyPack)

@@ -1,6 +1,7 @@
 import type { JsonOption, StackOption } from "./command";
 import { settingsOf } from "./images/stack";
 import { printJson, withProgress } from "./output";
+import { warnOfUnfinishedRestore } from "./restore/unfinished";
 import { chooseStack } from "./stack";
 import { componentsOf, reportOf } from "./versions/components";
 import { packageOf } from "./versions/packages";
@@ -8,6 +9,7 @@ import { readPods } from "./versions/pods";
 
 export async function versions(options: StackOption & JsonOption & { packages?: boolean }): Promise<number> {
   const settings = await settingsOf(await chooseStack(options.stack));
+  await warnOfUnfinishedRestore();
   const found = await withProgress("Reading the pods", async () =>
     Promise.all(
       componentsOf(settings, await readPods(settings)).map(async (component) => ({

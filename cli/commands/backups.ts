@@ -15,6 +15,7 @@ export function addBackupCommands(program: CliCommand): void {
     .explain(
       "Restore a cloud from a backup",
       "Asks for confirmation, backs up the current data, and restores the databases and their encryption keys.",
+      "Current passwords, revocations, owners and attachments stay, and what it cannot verify is frozen.",
       "If the stack has changed since the backup, it previews and runs `pulumi up`.",
       "On an empty cluster it deploys the cloud first. See docs/recover/restore.md.",
     )
@@ -26,9 +27,29 @@ export function addBackupCommands(program: CliCommand): void {
     .stackOption()
     .yesOption()
     .option("--allow-changes", "Also apply pending changes that the restore did not cause")
+    .option("--dry-run", "Only list what it would keep, revive, freeze and reopen")
+    .option("--as-is", "Take the backup as it is: keep no current access or attachment, and freeze nothing")
+    .option("--undo", "Return to the backup that the last restore took, as it is")
     .option("--drill", "Only test the newest backup, by loading it into a temporary MariaDB")
     .jsonOption()
     .runs(async () => (await import("../restore/run")).runRestore);
+
+  program
+    .command("unfreeze")
+    .explain(
+      "List or unfreeze what a restore has frozen",
+      "Enables users and credentials, grants roles and sharing again, and unlocks instances and volumes that agree with libvirt.",
+      "Without an argument it only lists them. See docs/recover/restore.md.",
+    )
+    .argument(
+      "[owners...]",
+      "A project or user by name or ID, with all that belongs to it, or the ID of a frozen item",
+    )
+    .option("--all", "Unfreeze everything")
+    .stackOption("checkCluster")
+    .yesOption()
+    .jsonOption()
+    .runs(async () => (await import("../unfreeze")).unfreeze);
 
   program
     .command("rollback")

@@ -30,6 +30,7 @@ def describe(domain: libvirt.virDomain) -> dict:
         "created": calendar.timegm(time.strptime(created, "%Y-%m-%d %H:%M:%S")) if is_novas else None,
         "busy": bool(has_job) or (INSTANCES / f"{uuid}_resize").exists(),
         "references": UUID.findall(xml + domain.XMLDesc(libvirt.VIR_DOMAIN_XML_INACTIVE)),
+        "volumes": [serial.text for serial in ElementTree.fromstring(xml).findall("devices/disk/serial")],
     }
 
 

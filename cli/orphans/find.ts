@@ -1,4 +1,5 @@
 import { messageOf, UserError } from "../../lib/error";
+import { attachmentConflicts, type Conflict } from "./conflicts";
 import {
   componentOf,
   exec,
@@ -27,6 +28,9 @@ export interface Findings {
   orphans: Orphan[];
   /** Each with the reason. */
   notInspected: string[];
+  conflicts: Conflict[];
+  /** Those of `notInspected` that may hide conflicts. */
+  notCompared: string[];
 }
 
 /** Times are seconds since the epoch. */
@@ -38,6 +42,7 @@ interface Domain {
   busy: boolean;
   /** All UUIDs in its XML, which include those of its volumes. */
   references: string[];
+  volumes: string[];
   pod: Pod;
 }
 
@@ -48,6 +53,8 @@ interface Records {
   hosts: Record<string, string | null>;
   /** A shelved instance's image, or a migrated volume's file -> that instance or volume. */
   owners: Record<string, string>;
+  /** Volume -> the instances of its attachments. */
+  attachments: Record<string, string[]>;
   created: number;
 }
 
@@ -85,6 +92,18 @@ export async function findOrphans(): Promise<Findings> {
   const instances = nova ? orphanedInstances(nova, domains) : [];
   const remaining = domains.filter(({ id }) => !instances.some((one) => one.id === id && !one.keep));
 
+  const conflicts = instances
+    .filter(({ id }) => nova?.ids.has(id))
+    .map(({ id, location }): Conflict => ({ kind: "instance", id, why: `it runs as ${location}` }));
+  if (domains.some(({ volumes }) => volumes.length > 0) && podsOf(pods, "cinder", /^api$/).length > 0)
+    conflicts.push(
+      ...(await inspect("attachments", async () => {
+        const { attachments } = await readRecords(runningPod(pods, "cinder", "api"), "volume");
+        return attachmentConflicts(domains, attachments);
+      })),
+    );
+  const notCompared = [...notInspected];
+
   const volumes: Orphan[] = [];
   for (const pod of podsOf(pods, "cinder", /^volume-(?!types$)/)) {
     const backend = componentOf(pod).slice("volume-".length);
@@ -103,7 +122,7 @@ export async function findOrphans(): Promise<Findings> {
   for (const image of images)
     if (nova?.owners[image.id]) image.keep = `the disk of shelved instance ${nova.owners[image.id]}`;
     else if (hasNova && !nova) image.keep ??= "may be the disk of a shelved instance";
-  return { orphans: [...instances, ...volumes, ...images], notInspected };
+  return { orphans: [...instances, ...volumes, ...images], notInspected, conflicts, notCompared };
 }
 
 function checkCloud(pods: Pod[]): void {

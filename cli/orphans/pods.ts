@@ -28,8 +28,11 @@ export const podsOf = (pods: Pod[], service: string, component: RegExp): Pod[] =
     (pod) => pod.metadata.labels["app.kubernetes.io/name"] === service && component.test(componentOf(pod)),
   );
 
+export const isRestoring = (pods: Pod[]): boolean =>
+  podsOf(pods, "backup", /restore$/).some(({ status }) => ["Pending", "Running"].includes(status.phase));
+
 export function refuseRunningRestore(pods: Pod[]): void {
-  if (podsOf(pods, "backup", /restore$/).some(({ status }) => ["Pending", "Running"].includes(status.phase)))
+  if (isRestoring(pods))
     throw new UserError("A restore is running", { remedy: "wait until it has finished" });
 }
 

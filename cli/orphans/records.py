@@ -1,4 +1,4 @@
-"""Prints the IDs that a service's database has, the instances' nodes, and when that database was created.
+"""Prints the IDs that a service's database has, the instances' nodes, the volumes' attachments, and when that database was created.
 
 Runs in a pod of the service. Deleted rows count: Nova reaps the domains of deleted instances itself, and an unmanaged
 volume is a deleted row.
@@ -35,6 +35,13 @@ def pairs(query: str) -> dict[str, str | None]:
         return {row[0]: row[1] for row in connection.execute(sqlalchemy.text(query))}
 
 
+def attachments() -> dict[str, list[str]]:
+    query = """SELECT volumes.id, GROUP_CONCAT(instance_uuid) FROM volumes
+        LEFT JOIN volume_attachment ON volume_id = volumes.id AND NOT volume_attachment.deleted
+        WHERE NOT volumes.deleted GROUP BY volumes.id"""
+    return {volume: instances.split(",") if instances else [] for volume, instances in pairs(query).items()}
+
+
 def main(kind: str) -> None:
     variable, query, first_table = DATABASES[kind]
     with sqlalchemy.create_engine(os.environ[variable]).connect() as connection:
@@ -44,7 +51,14 @@ def main(kind: str) -> None:
         sys.exit(f"table {first_table} is empty, so the age of the database is unknown")
     hosts = pairs("SELECT uuid, host FROM instances WHERE deleted = 0") if kind == "instance" else {}
     owners = pairs(OWNERS[kind]) if kind in OWNERS else {}
-    print(json.dumps({"ids": ids, "hosts": hosts, "owners": owners, "created": calendar.timegm(created.timetuple())}))
+    records = {
+        "ids": ids,
+        "hosts": hosts,
+        "owners": owners,
+        "attachments": attachments() if kind == "volume" else {},
+        "created": calendar.timegm(created.timetuple()),
+    }
+    print(json.dumps(records))
 
 
 if __name__ == "__main__":

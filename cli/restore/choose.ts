@@ -19,11 +19,26 @@ export function chooseBackup(asked: string, listed: Listed[]): { backup: Restore
   return { backup, moment: endOf(backup) };
 }
 
+/** The backup that the last restore took of the data that it replaced, and its services unless it restored all. */
+export function chooseUndo(listed: Listed[]): { point: string; services?: string[] } {
+  const backup = listed.filter(isReadable).find(isBeforeRestore);
+  if (!backup)
+    throw new UserError("no backup was taken before a restore, or it has expired", {
+      remedy: "choose a backup from `genestack backup list`, and restore it with --as-is",
+    });
+  const newer = listed.find((one) => !isReadable(one) && one.name > backup.name);
+  if (newer) console.error(`warning: skipping the newer backup ${textOf(newer)}`);
+  return { point: backup.name, services: /\((.+)\)$/.exec(backup.why)?.[1]!.split(", ") };
+}
+
+/** scripts/restore_points.py writes the reasons. */
+const isBeforeRestore = ({ why }: RestorePoint): boolean => why.startsWith("before the restore");
+
 const endOf = ({ name, until = name }: RestorePoint): string => until;
 
-/** Leaves out the data that a restore replaced; scripts/restore_points.py writes the reasons. */
+/** Leaves out the data that a restore replaced. */
 function latestOf(backups: RestorePoint[]): RestorePoint | undefined {
-  const own = backups.filter(({ why }) => !why.startsWith("before the restore"));
+  const own = backups.filter((backup) => !isBeforeRestore(backup));
   const last = own.map(endOf).sort().at(-1);
   return own.find((backup) => endOf(backup) === last);
 }

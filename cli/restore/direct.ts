@@ -1,4 +1,5 @@
-import { placeholder, type Restore, restoreName } from "../../components/backup/restore";
+import { type Restore, restoreName } from "../../components/backup/restore";
+import { commandOf } from "../../components/backup/unfinished";
 import { messageOf, UserError } from "../../lib/error";
 import { Interrupted } from "../command";
 import { type CronJob, findCronJob, runJob } from "../jobs";
@@ -6,37 +7,38 @@ import { detached, kubectl } from "../kubectl";
 import { listPods, refuseRunningRestore } from "../orphans/pods";
 import { restartWorkloads } from "../restart";
 import { ignoreHangup, interruptible } from "../update/interrupt";
+import { fillTemplate } from "./template";
 
 /* A restore without `pulumi up`, for a backup that has the work of all Jobs: it changes data, and nothing that the stack declares. */
 
 /** The CronJobs whose pods a direct restore runs. */
 export interface Templates {
-  backup: CronJob;
+  /** Undefined for a restore that has already replaced the data. */
+  backup?: CronJob;
   restore: CronJob;
-  /** Undefined without Neutron. */
-  ovnRepair?: CronJob;
 }
 
-/** Undefined in clouds that an earlier version deployed. */
-export async function findTemplates(backup: CronJob): Promise<Templates | undefined> {
-  const names = ["backup-direct-restore", "neutron-ovn-repair"];
-  const [restore, ovnRepair] = await Promise.all(names.map(findCronJob));
-  return restore && { backup, restore, ovnRepair };
-}
-
-export async function restoreDirectly(templates: Templates, restore: Restore): Promise<void> {
+/** @param begin runs between the backup and the first change */
+export async function restoreDirectly(
+  templates: Templates,
+  restore: Restore,
+  begin: () => Promise<void>,
+): Promise<void> {
   refuseRunningRestore(await listPods());
+  const ovnRepair = restore.services ? undefined : await findCronJob("neutron-ovn-repair");
   await interruptible(async (signal) => {
     ignoreHangup();
-    console.error("Backing up the current data...");
-    console.log((await backUp(templates.backup, restore, signal)).trim());
-    // Another restore may have begun during the backup, and this one would make it fail.
-    refuseRunningRestore(await listPods());
+    if (templates.backup) {
+      console.error("Backing up the current data...");
+      console.log((await backUp(templates.backup, restore, signal)).trim());
+      // Another restore may have begun during the backup, and this one would make it fail.
+      refuseRunningRestore(await listPods());
+    }
+    await begin();
     try {
       console.error("Restoring the databases...");
-      await load(templates.restore, restore, signal);
+      await runJob(templates.restore, (pod) => fillTemplate(pod, restore), signal);
       console.error("Restarting the workloads that hold state...");
-      const ovnRepair = restore.services ? undefined : templates.ovnRepair;
       const results = await Promise.allSettled([
         restart(restore.services, signal),
         ovnRepair && syncOvn(ovnRepair, signal),
@@ -52,35 +54,23 @@ export async function restoreDirectly(templates: Templates, restore: Restore): P
   console.log(`Restored ${restore.point}.`);
 }
 
-const commandOf = ({ point, services }: Restore): string =>
-  `genestack restore ${point}${services ? ` --services ${services.join()}` : ""}`;
-
 /** As the Job backup-before does, so that `latest` skips this backup. */
 const backUp = (template: CronJob, restore: Restore, signal: AbortSignal): Promise<string> =>
   runJob(
     template,
     ({ containers: [container] }) => {
       const [python, script, , folder] = container.command;
-      container.command = [python!, script!, "before", folder!, restoreName(restore)];
+      container.command = [
+        python!,
+        script!,
+        "before",
+        folder!,
+        restoreName(restore),
+        ...(restore.services ?? []),
+      ];
     },
     signal,
   );
-
-function load(template: CronJob, restore: Restore, signal: AbortSignal): Promise<string> {
-  const words = new Map([
-    [placeholder.point, [restore.point]],
-    [restoreName(placeholder), [restoreName(restore)]],
-    [placeholder.services[0], restore.services ?? []],
-  ]);
-  return runJob(
-    template,
-    ({ initContainers = [] }) => {
-      for (const container of initContainers)
-        container.command = container.command.flatMap((word) => words.get(word) ?? word);
-    },
-    signal,
-  );
-}
 
 /** Selects the workloads that a restore restarts. */
 export const statefulSelector = (services?: string[]): string =>

@@ -15,28 +15,33 @@ export interface Request {
   backup?: RestorePoint;
   /** Default: all. */
   services?: string[];
+  asIs?: boolean;
+  /** The time of the request. Default: now. */
+  at?: string;
 }
 
 const compact = (time: string): string => time.replace(/[-:]|\.\d+/g, "");
 
-export const restoreNow = ({ point, services }: Request): Restore => ({
+export const restoreNow = ({ point, services, asIs, at }: Request): Restore => ({
   point,
-  at: compact(new Date().toISOString()),
+  at: at ?? compact(new Date().toISOString()),
   services,
+  asIs,
 });
 
 /** A stack file that requests a restore now. */
 export function withRestore(file: string, target: Target, request: Request): string {
   const restore = restoreNow(request);
+  const setting = { ...restore, asIs: restore.asIs ? "true" : undefined };
   const undone = undoneServices(target, request);
-  if (!undone) return withSetting(file, restoreSetting, restore);
+  if (!undone) return withSetting(file, restoreSetting, setting);
   const name = restoreName(restore);
   const previous: Restore | undefined = parse(file)?.config?.[restoreSetting];
   const entries = serviceNames
     .filter((service) => jobsOf(target, service).length > 0)
     .map((service) => [service, undone.includes(service) ? name : jobsRestoreOf(previous, service)]);
   return withSetting(file, restoreSetting, {
-    ...restore,
+    ...setting,
     rerunJobs: { backup: name, ...Object.fromEntries(entries) },
   });
 }

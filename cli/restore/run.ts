@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { commandOf } from "../../components/backup/unfinished";
 import { UserError } from "../../lib/error";
 import { pointName, restorable } from "../../settings/backup";
 import { textOf } from "../backup";
@@ -15,15 +16,21 @@ import type { UpdateOptions } from "../update/options";
 import { confirmChange, requireTerminal } from "../update/prompt";
 import { restoreSetting, withSetting } from "../update/stack-file";
 import { findTarget, type Target } from "../update/target";
-import { chooseBackup } from "./choose";
-import { findTemplates, restoreDirectly } from "./direct";
+import { chooseBackup, chooseUndo } from "./choose";
+import { restoreDirectly } from "./direct";
+import { type Finding, printReview, review, textOfFindings } from "./findings";
 import { refuseLostNodes } from "./lost-nodes";
 import { reconcile } from "./reconcile";
 import { type Request, restoreNow, undoneServices, withRestore } from "./request";
+import { findRestoreTemplate, noRestoreTemplate } from "./template";
+import { awaitInterruptedJob, deleteRecord, readRecord, restoreToContinue, writeRecord } from "./unfinished";
 
 interface RestoreOptions extends UpdateOptions {
   services?: string;
   drill?: boolean;
+  asIs?: boolean;
+  undo?: boolean;
+  dryRun?: boolean;
 }
 
 interface Restored {
@@ -32,51 +39,107 @@ interface Restored {
   point: string;
   /** Null for all. */
   services: string[] | null;
+  findings: Finding[];
 }
+
+/** Stands for the backup that the last restore took. */
+const undo = "--undo";
 
 export const runRestore = (asked: string | undefined, options: RestoreOptions): Promise<number> =>
   withResult(options, () => (options.drill ? drill(options, asked) : restore(asked, options)));
 
-async function restore(asked: string | undefined, options: RestoreOptions): Promise<Restored | undefined> {
-  if (asked === undefined || !pointName.test(asked))
-    throw new UsageError(
-      asked === undefined ? "no backup is named" : `"${asked}" is not the name of a backup`,
-      {
-        remedy: "genestack restore latest, or a name from `genestack backup list`",
-      },
-    );
-  const services = options.services === undefined ? undefined : readServices(options.services);
+async function restore(point: string | undefined, options: RestoreOptions): Promise<Restored | undefined> {
+  const asked = readRequest(point, options);
   const target = await findTarget(await chooseStack(options.stack));
-  return withCloudLock(`restore ${asked}`, () => restoreTarget(target, asked, services, options));
+  if (options.dryRun) return dryRun(target, asked);
+  return withCloudLock(`restore ${asked.point}`, () => restoreTarget(target, asked, options));
+}
+
+function readRequest(point: string | undefined, options: RestoreOptions): Request {
+  const services = options.services === undefined ? undefined : readServices(options.services);
+  if (options.undo) {
+    if (point === undefined && !services) return { point: undo, asIs: true };
+    throw new UsageError("--undo chooses the backup and the services itself", {
+      remedy: "genestack restore --undo",
+    });
+  }
+  if (point !== undefined && pointName.test(point)) return { point, services, asIs: options.asIs };
+  throw new UsageError(
+    point === undefined ? "no backup is named" : `"${point}" is not the name of a backup`,
+    {
+      remedy: "genestack restore latest, or a name from `genestack backup list`",
+    },
+  );
+}
+
+async function dryRun(target: Target, asked: Request): Promise<Restored> {
+  const [schedule, template] = await Promise.all([findSchedule(), findRestoreTemplate()]);
+  if (!template) throw noRestoreTemplate();
+  const request = await announceRestore(target, schedule, asked);
+  const findings = await review(template, restoreNow(request));
+  if (findings.length > 0) console.log(textOfFindings(findings, { all: true }));
+  console.log("Nothing was changed.");
+  return { stack: target.stack, point: request.point, services: request.services ?? null, findings };
 }
 
 async function restoreTarget(
   target: Target,
-  asked: string,
-  services: string[] | undefined,
+  asked: Request,
   options: RestoreOptions,
 ): Promise<Restored | undefined> {
   const { yes = false, allowChanges } = options;
-  if (target.moves) await announceMove(target, services);
-  const schedule = await findSchedule();
-  if (schedule) await refuseLostNodes(services);
-  const request = await announceRestore(target, schedule, asked, services);
-  if (!yes) requireTerminal("pass --yes");
+  if (target.moves) await announceMove(target, asked.services);
+  const [schedule, template] = await Promise.all([findSchedule(), findRestoreTemplate()]);
+  if (schedule) await refuseLostNodes(asked.services);
+  const continued = schedule && template && (await announceContinuation(schedule, template, asked));
+  const request = continued ?? (await announceRestore(target, schedule, asked));
+  const restore = restoreNow(request);
+  const { services } = restore;
+  if (!yes) {
+    if (!continued) await printReview(template, restore);
+    requireTerminal("pass --yes");
+  }
+  const begin = (): Promise<void> => writeRecord({ restore, asked: commandOf(asked) });
   const needsUpdate = allowChanges || !isDeployed(target) || undoneServices(target, request)?.length !== 0;
-  const templates = needsUpdate || !schedule ? undefined : await findTemplates(schedule);
-  if (templates) {
+  if (schedule && template && !needsUpdate) {
     if (!yes && !(await confirmChange("Restore", target))) return undefined;
-    await restoreDirectly(templates, restoreNow(request));
+    await restoreDirectly({ backup: continued ? undefined : schedule, restore: template }, restore, begin);
   } else {
     const change = {
       verb: target.moves ? "Move and restore" : "Restore",
-      edit: (file: string) => withRestore(file, target, request),
+      edit: (file: string) => withRestore(file, target, { ...request, at: restore.at }),
       baseline: allowChanges ? undefined : baselineOf(target),
+      prepare: async () => {
+        await begin();
+        return continued ? undefined : deleteRecord;
+      },
+      retry: commandOf(restore),
     };
     if (!(await applyChange(target, change, options))) return undefined;
   }
-  await reconcile(services);
-  return { stack: target.stack, point: request.point, services: services ?? null };
+  const findings = await reconcile(services);
+  await deleteRecord();
+  if (schedule) console.log("To undo the restore, run `genestack restore --undo`.");
+  return { stack: target.stack, point: request.point, services: services ?? null, findings };
+}
+
+/** Says what happens to an unfinished restore, and returns its request if this command continues it. */
+async function announceContinuation(
+  schedule: CronJob,
+  template: CronJob,
+  asked: Request,
+): Promise<Request | undefined> {
+  const record = await readRecord();
+  if (!record) return undefined;
+  await awaitInterruptedJob();
+  const restore = await restoreToContinue(template, record, asked);
+  const unfinished = `The restore of ${record.restore.point} is unfinished.`;
+  if (!restore) {
+    console.log(`${unfinished} This one takes its place.`);
+    return undefined;
+  }
+  console.log(`${unfinished} It has replaced the data, and continues without another backup.`);
+  return { ...restore, backup: chooseBackup(restore.point, await restorePoints(schedule)).backup };
 }
 
 async function drill({ stack, services }: RestoreOptions, asked = "latest"): Promise<{ output: string }> {
@@ -135,22 +198,28 @@ async function announceMove(target: Target, services?: string[]): Promise<void> 
 async function announceRestore(
   { context }: Target,
   schedule: CronJob | undefined,
-  asked: string,
-  services?: string[],
+  asked: Request,
 ): Promise<Request> {
+  const { point, asIs } = asked;
   if (!schedule) {
-    console.log(`Cluster "${context}" has no cloud yet. It will be deployed from the backup ${asked}.`);
-    return { point: asked, services };
+    if (point === undo) throw noBackups();
+    console.log(`Cluster "${context}" has no cloud yet. It will be deployed from the backup ${point}.`);
+    if (!asIs) console.log("Users, instances and volumes will be frozen until you run `genestack unfreeze`.");
+    return asked;
   }
-  const { backup, moment } = chooseBackup(asked, await restorePoints(schedule));
+  const listed = await restorePoints(schedule);
+  const chosen = point === undo ? chooseUndo(listed) : asked;
+  const { services } = chosen;
+  const { backup, moment } = chooseBackup(chosen.point, listed);
   console.log(textOf(backup));
   console.log(await lossSince(schedule, moment, services));
   console.log("The contents of images, volumes and instances stay as they are. Affected services restart.");
-  if (!services)
-    console.log(
-      "Running resources can be affected; see docs/recover/restore.md#effects-on-running-resources.",
-    );
-  return { point: moment, backup, services };
+  console.log(
+    asIs
+      ? "The backup is taken as it is: its passwords, credentials, owners and attachments apply again."
+      : "Current passwords, revocations, owners and attachments stay; see docs/recover/restore.md#effects-on-running-resources.",
+  );
+  return { point: moment, backup, services, asIs };
 }
 
 /** The stack file without this restore. A new cluster and an unfinished update have pending changes by nature. */

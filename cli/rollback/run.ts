@@ -1,8 +1,11 @@
 import { withCloudLock } from "../cloud-lock";
 import { UsageError } from "../command";
 import { withResult } from "../output";
+import { type Finding, printReview } from "../restore/findings";
 import { refuseLostNodes } from "../restore/lost-nodes";
 import { reconcile } from "../restore/reconcile";
+import { findRestoreTemplate } from "../restore/template";
+import { warnOfUnfinishedRestore } from "../restore/unfinished";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
 import type { UpdateOptions } from "../update/options";
@@ -16,6 +19,8 @@ interface RolledBack {
   update: number;
   /** Null if the data was kept. */
   backup: string | null;
+  /** Only if data was restored. */
+  findings?: Finding[];
 }
 
 export const runRollback = (number: string, options: UpdateOptions): Promise<number> =>
@@ -27,6 +32,7 @@ async function rollBack(number: string, options: UpdateOptions): Promise<RolledB
       remedy: "genestack history",
     });
   const target = await findTarget(await chooseStack(options.stack));
+  await warnOfUnfinishedRestore();
   return withCloudLock(`rollback ${number}`, () => rollBackTarget(target, Number(number), options));
 }
 
@@ -39,6 +45,7 @@ async function rollBackTarget(
   const { text, edit, baseline, newerJobs, backup } = await prepareRollback(target, update);
   if (backup) await refuseLostNodes();
   console.log(text);
+  if (backup && !yes) await printReview(await findRestoreTemplate(), { point: backup });
   if (!yes) requireTerminal("pass --yes");
   const change = {
     verb: "Roll back",
@@ -51,6 +58,6 @@ async function rollBackTarget(
   };
   if (!(await applyChange(target, change, options))) return undefined;
   await deleteJobs(newerJobs);
-  if (backup) await reconcile();
-  return { stack: target.stack, update, backup: backup ?? null };
+  const findings = backup ? await reconcile() : undefined;
+  return { stack: target.stack, update, backup: backup ?? null, findings };
 }

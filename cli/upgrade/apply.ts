@@ -11,6 +11,7 @@ import { paint, withProgress } from "../output";
 import { consequencesOf } from "../plan/consequences";
 import { differenceIn } from "../plan/preview";
 import { textOf } from "../plan/text";
+import { warnOfUnfinishedRestore } from "../restore/unfinished";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
 import { isUnfinished } from "../update/history";
@@ -45,6 +46,7 @@ interface Stage {
 export async function applyUpgrade(release: string, options: ApplyOptions): Promise<Upgraded | undefined> {
   const checkHealth = healthCheck(options);
   const target = await findCloud(await chooseStack(options.stack));
+  await warnOfUnfinishedRestore();
   return withCloudLock(`upgrade ${release}`, () => upgradeTarget(target, release, checkHealth, options));
 }
 

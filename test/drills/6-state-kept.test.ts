@@ -70,6 +70,7 @@ test("A cloud whose cluster is destroyed and whose state is kept comes back with
   context.diagnostic(`restored in ${Math.round((Date.now() - start) / 1000)} s`);
 
   assert.match(output, /moves to cluster/);
+  await genestack("unfreeze", "--all", "--yes");
   // The gateway has a new CA. The client keeps its password.
   await trustCloud({});
   assert.equal(await readSecret(), "before the loss");

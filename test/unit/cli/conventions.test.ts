@@ -115,7 +115,10 @@ test("With --json, stdout of restore and rollback has only the result, and stder
   give("up", "echo Updating");
   for (const [args, result] of [
     [["rollback", "1"], { stack: "base", update: 1, backup: null }],
-    [["restore", "latest", "--services=heat"], { stack: "base", point: point.name, services: ["heat"] }],
+    [
+      ["restore", "latest", "--services=heat"],
+      { stack: "base", point: point.name, services: ["heat"], findings: [] },
+    ],
   ]) {
     const { status, stdout, stderr } = spawnSync(genestack, [...(args as string[]), "--yes", "--json"], {
       encoding: "utf8",

@@ -14,7 +14,7 @@ const stubs = {
 cd "$(dirname "$0")"
 [ "$1" != config ] || exit
 [ "$2" != lease ] || exec sed "s/RENEWED/$$/" lease.json
-[ "$1" != create ] || exit 0
+[ "$1" != create ] && [ "$2" != configmap ] || exit 0
 [ "$1" != get ] || exec cat pods.json
 [ ! -e "$3.down" ] || { echo "container not found" >&2; exit 1; }
 export POD="$3" OS_DATABASE__CONNECTION=url OS_API_DATABASE__CONNECTION=url
@@ -32,6 +32,7 @@ class Engine:
     def connect(self): return contextlib.nullcontext(self)
     def execute(self, query):
         if "host" in query: return json.load(open("hosts.json")).items()
+        if "attachment" in query: return json.load(open("attachments.json")).items()
         if "metadata" in query: return json.load(open("owners.json")).items()
         rows = Result([id] for id in open("records").read().split())
         if "images" in query and os.path.exists("records.next"): os.rename("records.next", "records")
@@ -76,6 +77,7 @@ const pods = [
   pod("two", "nova", "compute-gpu", "libvirt-run", "/run/libvirt"),
   pod("files", "cinder", "volume-files", "volumes-files", "volumes"),
   pod("ceph", "cinder", "volume-ceph"),
+  pod("cinder", "cinder", "api"),
   pod("types", "cinder", "volume-types"),
   pod("glance", "glance", "api", "images", "glance"),
 ];
@@ -96,6 +98,7 @@ beforeEach(() => {
   write("pods.json", JSON.stringify({ items: pods }));
   write("lease.json");
   write("owners.json", "{}");
+  write("attachments.json", "{}");
   write("records", id(0));
   write("hosts.json", JSON.stringify({ [id(0)]: "one" }));
   process.env.PATH = `${folder}:${PATH}`;
@@ -239,3 +242,16 @@ test("A running restore, a cluster without a cloud and wrong arguments are refus
   await printOrphans();
   assert.match(String(error.mock.calls[0]?.arguments[0]), /Cannot list orphans: No cloud/);
 });
+
+test(
+  "A volume that libvirt has on another instance than Cinder is listed as a conflict",
+  { skip },
+  async () => {
+    addDomain(id(0), { volume: id(1) });
+    write("attachments.json", JSON.stringify({ [id(1)]: id(2) }));
+    assert.match(
+      (await run("orphans")).out,
+      new RegExp(`volume ${id(1)}: .*\n  instance ${id(2)}: instance ${id(0)} uses`),
+    );
+  },
+);

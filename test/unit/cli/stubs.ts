@@ -78,6 +78,9 @@ export const config = { footprint: "aio", domain: "192.0.2.1" };
 const kubectl = `[ "$1" = --context=dfw ] && shift || [ "$1" = config ] || { echo "no --context" >&2; exit 1; }
 case "$*" in
   "get lease"*) exec sed "s/RENEWED/$$/" lease ;;
+  "get configmap"*) exec cat record ;;
+  "apply "*) exec node -p 'JSON.parse(fs.readFileSync(0)).data.restore' >record ;;
+  "delete configmap"*) exec true >record ;;
   "replace "*|"patch lease"*) printf '%s %s\\n' "$*" "$(cat)" >>locks; exit ;;
 esac
 echo "kubectl $*" >>calls
@@ -98,11 +101,13 @@ case "$*" in
     job=$(cat)
     printf '%s\\n' "$job" >>calls
     case "$job" in
+      *findings.sh*|*review-restore*|*'"swapped"'*) echo job.batch/findings ;;
       *count-rows*) echo job.batch/rows ;;
       *schema-versions*) echo job.batch/versions ;;
       *) echo job.batch/backup-by-hand-1 ;;
     esac ;;
   *"--output=json") cat status ;;
+  *job.batch/findings*--all-containers*) cat findings ;;
   *job.batch/rows*--all-containers*) cat rows ;;
   *job.batch/versions*--all-containers*) cat versions ;;
   logs*) cat logs ;;
@@ -138,6 +143,8 @@ export function useStubs(): void {
       calls: "",
       locks: "",
       lease: { metadata: { resourceVersion: "1" }, spec: {} },
+      record: "",
+      findings: "",
       rows: "",
       versions: "",
       template: "",
