@@ -4,7 +4,7 @@ import { environmentName } from "../../service/configuration";
 import type { Pod } from "../../service/description";
 import { importable, programs } from "../../service/program";
 
-const module = "keystone_cache";
+const pythonModule = "keystone_cache";
 
 /** Lets a pod that loads Keystone's backends log in to the cache, if that has a password. */
 export function withCacheLogin<Given extends Pick<Pod, "env" | "volumes">>(
@@ -19,12 +19,12 @@ export function withCacheLogin<Given extends Pick<Pod, "env" | "volumes">>(
       ...(pod.env ?? []),
       ...env,
       ...importable().env,
-      { name: environmentName("cache", "proxies"), value: `${module}.Login` },
+      { name: environmentName("cache", "proxies"), value: `${pythonModule}.Login` },
     ],
     volumes: {
       ...pod.volumes,
       ...volumes,
-      programs: programs(...(pod.volumes?.programs?.files ?? []), `${module}.py`),
+      programs: programs(...(pod.volumes?.programs?.files ?? []), `${pythonModule}.py`),
     },
   };
 }
