@@ -21,8 +21,8 @@ export function citedPages(): { place: string; target: string; anchor?: string }
     cwd: project,
     encoding: "utf8",
   });
-  // Not after a slash, which would be part of a URL.
-  const citation = /(?<![\w/.])(docs\/[\w/.-]*\w)(?:#([\w-]+))?/g;
+  // Not other projects' pages, which follow a slash in a URL or have another extension.
+  const citation = /(?<![\w/.])(docs\/[\w/.-]+\.(?:md|yaml))(?:#([\w-]+))?/g;
   return lines.split("\n").flatMap((line) =>
     [...line.matchAll(citation)].map(([, target, anchor]) => ({
       place: line.split(":", 2).join(":"),
