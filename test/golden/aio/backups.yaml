@@ -40,8 +40,8 @@ spec:
                 - sh
                 - bash
                 - /programs/restore-state.sh
+                - --host=database.openstack.svc
                 - finish
-                - database.openstack.svc
               env:
                 - name: BACKUP_KEY
                   valueFrom:
@@ -60,6 +60,8 @@ spec:
                     secretKeyRef:
                       key: password
                       name: token-cache-login
+                - name: AS_IS
+                  value: "false"
               image: genestack.local/mariadb:11.8
               imagePullPolicy: IfNotPresent
               name: direct-restore
@@ -94,8 +96,8 @@ spec:
             - command:
                 - bash
                 - /programs/restore-state.sh
+                - --host=database.openstack.svc
                 - check
-                - database.openstack.svc
                 - POINT at TIME
                 - /var/lib/backup/finished
               env:
@@ -116,6 +118,8 @@ spec:
                     secretKeyRef:
                       key: password
                       name: token-cache-login
+                - name: AS_IS
+                  value: "false"
               image: genestack.local/mariadb:11.8
               imagePullPolicy: IfNotPresent
               name: 0-check
@@ -173,6 +177,8 @@ spec:
                     secretKeyRef:
                       key: password
                       name: token-cache-login
+                - name: AS_IS
+                  value: "false"
               image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: 1-cache
@@ -231,6 +237,8 @@ spec:
                     secretKeyRef:
                       key: password
                       name: token-cache-login
+                - name: AS_IS
+                  value: "false"
               image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: 1-fetch
@@ -289,6 +297,8 @@ spec:
                     secretKeyRef:
                       key: password
                       name: token-cache-login
+                - name: AS_IS
+                  value: "false"
               image: genestack.local/mariadb:11.8
               imagePullPolicy: IfNotPresent
               name: 2-load
@@ -347,6 +357,8 @@ spec:
                     secretKeyRef:
                       key: password
                       name: token-cache-login
+                - name: AS_IS
+                  value: "false"
               image: genestack.local/openstack:2026.1
               imagePullPolicy: IfNotPresent
               name: 3-keys
@@ -410,7 +422,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-f9e8776839cb
+                      name: backup-direct-restore-programs-aaeada14504b
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -571,7 +583,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-b25ace9a3c46
+                      name: backup-drill-programs-c207ea4ef67e
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -751,7 +763,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-280002d390b3
+                      name: backup-before-programs-66d0e41b5070
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -759,7 +771,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-19b45295dcbc
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-8225f44c68f0
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -771,7 +783,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-19b45295dcbc
+  name: backup-before-8225f44c68f0
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -923,7 +935,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-280002d390b3
+                  name: backup-before-programs-66d0e41b5070
         - emptyDir: {}
           name: work
 ---
@@ -1019,7 +1031,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-280002d390b3
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-66d0e41b5070
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -2253,17 +2265,33 @@ data:
       pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
       sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" 2>/dev/null || true
     }
+
+    # Prints the SQL that apply-safeguards.sh runs for a database. Most have only one of the files, or none.
+    safeguards_of() {
+      local file files=("${0%/*}/$1-prepare.sql")
+      [ "${AS_IS:-}" = true ] || files+=("${0%/*}/$1-safeguard.sql")
+      for file in "${files[@]}"; do [ ! -e "$file" ] || cat "$file"; done
+    }
+
+    # Lists the tables that such SQL uses, which it names in lines that begin with "-- Tables: ".
+    tables_of() { sed --quiet 's/^-- Tables: //p' <<<"$1" | tr ' ' '\n' | sort --unique; }
+
+    # tables_in DATABASE TABLE... lists those of the tables that exist, with the caller's `sql`.
+    tables_in() {
+      sql "SELECT table_name FROM information_schema.tables WHERE table_schema = '$1' AND table_name IN ($(printf "'%s'," "${@:2}")NULL)"
+    }
   restore_points.py: |
     """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/operate/backups.md.
 
     Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.sh has written to FOLDER
-           restore_points.py before FOLDER [RESTORE]    the same, before schema migrations or a restore
+           restore_points.py before FOLDER [RESTORE [SERVICE...]]    the same, before schema migrations or a restore
            restore_points.py follow FOLDER              uploads what follow-databases.sh writes to FOLDER, until it is stopped
            restore_points.py list
            restore_points.py fetch POINT FOLDER [SERVICE...]    POINT: a name, a time within a log, or `latest`
                                                                 SERVICE: whose databases to restore, by default all
            restore_points.py reach SERVER...            fails unless memcached accepts a connection at each HOST:PORT
            restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
+           restore_points.py flush SERVER...            only flushes them
     """
 
     import errno
@@ -2303,10 +2331,12 @@ data:
             backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
 
 
-    def before(folder: str, restore: str = "") -> None:
+    def before(folder: str, restore: str = "", *services: str) -> None:
         work = pathlib.Path(folder)
         is_next = restore and restore not in (work / "restores").read_text().splitlines()
-        backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}" if is_next else "before an update")
+        # `genestack restore --undo` reads the services from the reason.
+        scope = f" ({', '.join(services)})" if services else ""
+        backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}{scope}" if is_next else "before an update")
         backup_releases.write(work, backup_releases.until_restored() if is_next else backup_store.configuration()["releases"])
 
 
@@ -2333,14 +2363,14 @@ data:
         releases = backup_store.configuration()["releases"]
         if backup_releases.read() != releases:
             backup_releases.write(pathlib.Path(folder), releases)
+        flush(*servers)
+
+
+    def flush(*servers: str) -> None:
         for server in servers:
-            flush_cache(server)
-
-
-    def flush_cache(server: str) -> None:
-        with backup_retry.memcached(server) as connection:
-            connection.sendall(b"flush_all\r\n")
-            print(f"{server}: {connection.recv(64).decode().strip()}")
+            with backup_retry.memcached(server) as connection:
+                connection.sendall(b"flush_all\r\n")
+                print(f"{server}: {connection.recv(64).decode().strip()}")
 
 
     def main(action: str, *arguments: str) -> None:
@@ -2352,6 +2382,7 @@ data:
             "fetch": backup_fetch.fetch,
             "reach": reach,
             "finish": finish,
+            "flush": flush,
         }
         try:
             actions[action](*arguments)
@@ -2426,10 +2457,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-280002d390b3
+  name: backup-before-programs-66d0e41b5070
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-f9e8776839cb
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-aaeada14504b
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -2460,6 +2491,52 @@ data:
         ON CONCAT(live.table_schema, '$suffix') = restored.table_schema AND live.table_name = restored.table_name
       WHERE restored.table_schema REGEXP '$suffix$' AND id.extra LIKE '%auto_increment%'")
     sql <<<"$statements"
+  apply-safeguards.sh: |
+    #!/bin/bash
+    # Runs a service's SQL in the staging database with its backup, and adds what it has kept or frozen to genestack.findings.
+    #
+    #   apply-safeguards.sh DATABASE STAGING RESTORE OPTION...      OPTION: of MariaDB's clients, to reach the server
+    #
+    # DATABASE-prepare.sql lets the backup take effect. In DATABASE-safeguard.sql, current facts that protect data or access win over
+    # the backup, and rows without a current row are frozen; AS_IS=true skips it. Both read the current tables as DATABASE.TABLE.
+    set -euo pipefail
+    source "${0%/*}/restore-common.sh"
+    name=$1 staging=$2 restore=$3 server=("${@:4}")
+    sql() { mariadb "${server[@]}" --batch --skip-column-names <<<"$1"; }
+
+    script=$(safeguards_of "$name")
+    [ -n "$script" ] || exit 0
+    readarray -t tables < <(tables_of "$script")
+    record="INSERT genestack.findings (restore, db, outcome, kind, id, name, owners, remedy) SELECT '$restore', '$name'"
+
+    # The backup was taken during the service's first migration.
+    found=$(tables_in "$staging" "${tables[@]}")
+    if [ "$(wc --words <<<"$found")" != ${#tables[@]} ]; then
+      sql "$record, 'unverified', 'database', '$name', 'incomplete in the backup', NULL, NULL"
+      exit
+    fi
+
+    # If one current table is lost, all are read as empty ones: the others alone would give wrong answers.
+    live=$name
+    # shellcheck disable=SC2016
+    if ! error=$(sql "$(printf 'DO (SELECT 1 FROM `'"$name"'`.`%s` LIMIT 1);' "${tables[@]}")" 2>&1); then
+      # Missing or corrupt. https://mariadb.com/kb/en/mariadb-error-code-reference/
+      [[ $error =~ ERROR\ (1033|1034|1049|1146|1712|1812|1814|1877|1932)\  ]] || { echo "$error" >&2 && exit 1; }
+      live=$name@oldempty
+      sql "CREATE DATABASE \`$live\`"
+      for table in "${tables[@]}"; do sql "CREATE TABLE \`$live\`.\`$table\` LIKE \`$staging\`.\`$table\`"; done
+    fi
+
+    mariadb "${server[@]}" --default-character-set=utf8mb4 "$staging" <<SQL
+    SET @name = '$name', @live = '$live';
+    $(<"${0%/*}/safeguard-procedures.sql")
+    ${script// $name./ \`$live\`.}
+
+    DELETE FROM findings WHERE @live <> @name AND outcome = 'revived';
+    INSERT findings (outcome, kind, id, name) SELECT 'unverified', 'database', @name, 'its current tables are lost' FROM DUAL WHERE @live <> @name;
+    $record, findings.* FROM findings;
+    SQL
+    [ "$live" = "$name" ] || sql "DROP DATABASE \`$live\`"
   backup_crypto.py: |
     """Encrypts the files of a backup with GnuPG, and authenticates its manifest and log. All keys derive from BACKUP_KEY.
 
@@ -3416,6 +3493,61 @@ data:
         if is_file_error or type(error).__module__.startswith(("boto3.", "botocore.")):
             return "check genestack:backup.target, and its Secret"
         return None
+  barbican-safeguard.sql: |
+    -- Tables: projects kek_data secrets encrypted_data secret_store_metadata secret_user_metadata secret_consumer_metadata
+    -- Tables: secret_acls secret_acl_users containers container_secret container_consumer_metadata container_acls container_acl_users
+
+    -- Secrets that were created since stay: they may be the keys of volumes, backups and vTPMs that exist.
+    INSERT findings (outcome, kind, id, name)
+    SELECT 'kept', 'new secret', id, name FROM barbican.secrets WHERE NOT deleted AND id NOT IN (SELECT id FROM secrets);
+
+    -- Barbican gives a project an ID of its own at its first request, so the two databases can have different ones. The current row
+    -- is then copied under another external ID, and its rows are moved to the backup's.
+    CREATE TEMPORARY TABLE renumbered
+    SELECT live.id AS live_id, restored.id AS restored_id FROM projects AS restored JOIN barbican.projects AS live USING (external_id)
+    WHERE live.id <> restored.id;
+    INSERT IGNORE projects (id, created_at, updated_at, deleted, status) SELECT live_id, NOW(), NOW(), FALSE, 'ACTIVE' FROM renumbered;
+
+    CALL copy('projects', 'TRUE');
+    CALL copy('kek_data', 'TRUE');
+    CALL copy('secrets', 'NOT deleted');
+    CALL copy('encrypted_data', 'NOT deleted');
+    CALL copy('secret_store_metadata', 'NOT deleted');
+    CALL copy('secret_user_metadata', 'NOT deleted');
+    CALL copy('secret_consumer_metadata', 'NOT deleted');
+    CALL copy('containers', 'NOT deleted');
+    CALL copy('container_secret', 'NOT deleted');
+    CALL copy('container_consumer_metadata', 'NOT deleted');
+
+    CALL keep('owner of a secret', 'secrets', 'id', 'restored.name', 'project_id');
+
+    UPDATE kek_data JOIN renumbered ON project_id = live_id SET project_id = restored_id;
+    UPDATE secrets JOIN renumbered ON project_id = live_id SET project_id = restored_id;
+    UPDATE secret_consumer_metadata JOIN renumbered ON project_id = live_id SET project_id = restored_id;
+    UPDATE containers JOIN renumbered ON project_id = live_id SET project_id = restored_id;
+    UPDATE container_consumer_metadata JOIN renumbered ON project_id = live_id SET project_id = restored_id;
+    DELETE FROM projects WHERE id IN (SELECT live_id FROM renumbered);
+
+    -- ACLs. Those of what was deleted since stay as in the backup, because they may also deny the project's access.
+    SET @secret = 'secret_id IN (SELECT id FROM barbican.secrets WHERE NOT deleted)';
+    CALL withhold('access to a secret', 'secret_acl_users', 'acl_id, user_id, deleted',
+      '(SELECT name FROM secrets JOIN secret_acls ON secret_id = secrets.id WHERE secret_acls.id = acl_id)',
+      'user_id, (SELECT secret_id FROM secret_acls WHERE secret_acls.id = acl_id)', 'NOT deleted');
+    DELETE secret_acl_users FROM secret_acl_users JOIN secret_acls ON secret_acls.id = acl_id
+    JOIN barbican.secrets AS live ON live.id = secret_id WHERE NOT live.deleted;
+    CALL mirror('secret_acls', @secret);
+    CALL copy('secret_acl_users', 'NOT deleted');
+
+    SET @container = 'container_id IN (SELECT id FROM barbican.containers WHERE NOT deleted)';
+    CALL withhold('access to a container', 'container_acl_users', 'acl_id, user_id, deleted',
+      '(SELECT name FROM containers JOIN container_acls ON container_id = containers.id WHERE container_acls.id = acl_id)',
+      'user_id, (SELECT container_id FROM container_acls WHERE container_acls.id = acl_id)', 'NOT deleted');
+    DELETE container_acl_users FROM container_acl_users JOIN container_acls ON container_acls.id = acl_id
+    JOIN barbican.containers AS live ON live.id = container_id WHERE NOT live.deleted;
+    CALL mirror('container_acls', @container);
+    CALL copy('container_acl_users', 'NOT deleted');
+
+    CALL report('revived', 'secret', 'secrets', 'id, deleted', 'id', 'name', 'NOT deleted');
   cache_login.py: |
     """Logs connections in to the token cache, because neither python-memcached nor pymemcache can send a password.
 
@@ -3449,6 +3581,9 @@ data:
             raise ConnectionError(f"memcached at {host} refused the login: {response!r}")
         return connection
   cinder-safeguard.sql: |
+    -- Tables: volumes quota_usages volume_admin_metadata volume_attachment volume_metadata volume_glance_metadata snapshots transfers
+    -- Tables: volume_types volume_type_extra_specs volume_type_projects encryption
+
     -- Cinder recounts such a project's usage at its next reservation.
     UPDATE quota_usages SET until_refresh = 1
     WHERE project_id IN (
@@ -3473,6 +3608,67 @@ data:
       UNION SELECT volume_id, value FROM cinder.volume_admin_metadata WHERE NOT deleted AND `key` = 'name_id_after_backup'
     ) AS live USING (id)
     WHERE name_id <> COALESCE(_name_id, id) AND name_id NOT IN (SELECT value FROM volume_admin_metadata WHERE `key` = 'name_id_after_backup');
+
+    -- A volume that was created since and is attached stays, because its instance still uses it (see nova-safeguard.sql).
+    CREATE TEMPORARY TABLE added (PRIMARY KEY (id))
+    SELECT id, display_name, volume_type_id FROM cinder.volumes
+    WHERE NOT deleted AND attach_status = 'attached' AND id NOT IN (SELECT id FROM volumes);
+    CREATE TEMPORARY TABLE added_types SELECT DISTINCT volume_type_id AS id FROM added WHERE volume_type_id NOT IN (SELECT id FROM volume_types);
+    CALL copy('volume_types', 'id IN (SELECT id FROM added_types)');
+    CALL copy('volume_type_extra_specs', 'volume_type_id IN (SELECT id FROM added_types)');
+    CALL copy('encryption', 'volume_type_id IN (SELECT id FROM added_types)');
+    CALL copy('volumes', 'id IN (SELECT id FROM added)');
+    CALL copy('volume_metadata', 'volume_id IN (SELECT id FROM added)');
+    CALL copy('volume_admin_metadata', 'volume_id IN (SELECT id FROM added)');
+    CALL copy('volume_glance_metadata', 'volume_id IN (SELECT id FROM added)');
+    INSERT findings (outcome, kind, id, name) SELECT 'kept', 'new volume in use', id, added.display_name FROM added JOIN volumes USING (id);
+
+    -- Attachments.
+    INSERT IGNORE findings (outcome, kind, id, name)
+    SELECT 'kept', 'attachment of a volume', volume_id, restored.display_name FROM (
+      SELECT volume_id, instance_uuid FROM volume_attachment WHERE NOT deleted
+      UNION ALL SELECT volume_id, instance_uuid FROM cinder.volume_attachment WHERE NOT deleted
+    ) AS attachments JOIN volumes AS restored ON restored.id = volume_id JOIN cinder.volumes AS live USING (id)
+    GROUP BY volume_id, instance_uuid HAVING COUNT(*) = 1;
+    CALL mirror('volume_attachment', 'volume_id IN (SELECT id FROM cinder.volumes)');
+    CALL keep(NULL, 'volumes', 'id', NULL, 'attach_status');
+
+    -- Statuses that say who may use a volume. One whose operation will not continue gets the status that its attachments imply.
+    SET @settled = 'available,in-use,reserved,attaching,detaching,awaiting-transfer,maintenance';
+    UPDATE volumes AS restored JOIN cinder.volumes AS live USING (id)
+    SET restored.status = CASE
+      WHEN FIND_IN_SET(live.status, @settled) THEN live.status
+      WHEN live.attach_status = 'attached' THEN 'in-use'
+      ELSE 'available'
+    END
+    WHERE NOT restored.deleted AND (FIND_IN_SET(restored.status, @settled) OR live.attach_status = 'attached');
+
+    -- Transfers. Both projects' usage is recounted. A transfer that was accepted or withdrawn still has a key that somebody knows.
+    UPDATE quota_usages SET until_refresh = 1 WHERE project_id IN (
+      SELECT project_id FROM (
+        SELECT id, project_id FROM volumes WHERE NOT deleted UNION ALL SELECT id, project_id FROM cinder.volumes WHERE NOT deleted
+      ) AS owners GROUP BY id, project_id HAVING COUNT(*) = 1
+    );
+    CALL keep('owner of a volume', 'volumes', 'id', 'restored.display_name', 'project_id, user_id');
+    CALL keep('owner of a snapshot', 'snapshots', 'id', 'restored.display_name', 'project_id, user_id');
+    CALL mirror('transfers', 'volume_id IN (SELECT id FROM cinder.volumes)');
+    CALL withhold('volume transfer', 'transfers', 'id', 'display_name', 'volume_id, source_project_id', 'NOT deleted');
+
+    -- A transfer gives an encrypted volume a copy of its key, and deletes the old one.
+    UPDATE volumes AS restored JOIN cinder.volumes AS live USING (id, deleted)
+    SET restored.encryption_key_id = live.encryption_key_id
+    WHERE NOT deleted AND restored._name_id <=> live._name_id;
+
+    CALL keep('visibility of a volume type', 'volume_types', 'id', 'restored.name', 'is_public');
+    CALL withhold('access to a private volume type', 'volume_type_projects', 'volume_type_id, project_id, deleted',
+      '(SELECT name FROM volume_types WHERE volume_types.id = volume_type_id)', 'volume_type_id, project_id', 'deleted = 0');
+
+    INSERT findings (outcome, kind, id, name)
+    SELECT 'revived', 'volume, without its contents', id, restored.display_name
+    FROM volumes AS restored JOIN cinder.volumes AS live USING (id) WHERE live.deleted AND NOT restored.deleted;
+
+    -- In this status, Cinder refuses to attach, detach, extend, copy, transfer or delete it.
+    CALL freeze('volume', 'volumes', 'id', 'display_name', 'project_id', 'status = "maintenance"', 'NOT deleted');
   dump-databases.sh: |
     #!/bin/bash
     # Writes all databases of the cloud into a folder, as they were at one moment, and beside them their names, sizes and
@@ -3525,6 +3721,123 @@ data:
       status=$?
       set -e
     done
+  findings.sh: |
+    #!/bin/bash
+    # Reads and changes genestack.findings: what the last restore of each database has kept, frozen, revived or reopened.
+    #
+    #   findings.sh SERVER last                     those of the last restore; SERVER: --host=NAME or --socket=PATH
+    #   findings.sh SERVER frozen [CHOICE...]       what is frozen
+    #   findings.sh SERVER unfreeze [CHOICE...]     unfreezes it
+    #
+    # A CHOICE is the ID of a frozen item or of one of its owners, the name of a project or user, or --except=ID. Default: all.
+    # The output is a line of JSON for each outcome and kind, with the count and the first items.
+    set -euo pipefail
+    server=("$1" --user=root --default-character-set=utf8mb4) action=$2
+    bash "${0%/*}/wait-for-database.sh" "${server[@]}"
+    sql() { mariadb "${server[@]}" --batch --raw --skip-column-names <<<"$1"; }
+    # A container's log is rotated at 10 MiB.
+    limit=1000
+
+    # In hexadecimal, because it is the user's text.
+    literal() { echo "X'$(printf %s "$1" | od --address-radix=n --format=x1 --output-duplicates | tr --delete ' \n')'"; }
+
+    print() {
+      sql "SET group_concat_max_len = 16777216;
+        SELECT JSON_OBJECT('outcome', outcome, 'kind', kind, 'count', COUNT(*),
+          'items', JSON_ARRAYAGG(JSON_OBJECT('id', id, 'name', name) ORDER BY name, id LIMIT $limit))
+        FROM genestack.findings WHERE $1 GROUP BY outcome, kind"
+    }
+
+    id_of() {
+      local ids=
+      # A project could be named like the ID of another one.
+      [[ $1 =~ ^[0-9a-f-]{32,}$ ]] || ids=$(sql "SELECT id FROM keystone.project WHERE BINARY name = $(literal "$1")
+        UNION SELECT user_id FROM keystone.local_user WHERE BINARY name = $(literal "$1")") || exit
+      if [[ $ids == *$'\n'* ]]; then
+        echo "Several projects or users are named $1. Choose by ID: ${ids//$'\n'/, }" >&2
+        exit 1
+      fi
+      echo "${ids:-$1}"
+    }
+
+    # Otherwise no restore has run yet.
+    exists=$(sql "SELECT 1 FROM information_schema.tables WHERE table_schema = 'genestack' AND table_name = 'findings'")
+    [ -n "$exists" ] || exit 0
+
+    if [ "$action" = last ]; then
+      print "restore = (SELECT name FROM genestack.restores ORDER BY ended DESC LIMIT 1)"
+      exit
+    fi
+
+    selected="outcome = 'frozen' AND restore IN (SELECT name FROM genestack.restores)" chosen=
+    for choice in "${@:3}"; do
+      if [[ $choice == --except=* ]]; then
+        selected+=" AND id <> $(literal "${choice#--except=}")"
+      else
+        id=$(id_of "$choice")
+        chosen+=" OR id = $(literal "$id") OR FIND_IN_SET($(literal "$id"), BINARY REPLACE(owners, ' ', ','))"
+      fi
+    done
+    [ -z "$chosen" ] || selected+=" AND (FALSE $chosen)"
+
+    found=$(print "$selected")
+    if [ "$action" = unfreeze ]; then
+      # The statements can be repeated, so the findings go only after all have succeeded.
+      sql "SELECT CONCAT(remedy, ';') FROM genestack.findings WHERE $selected" | mariadb "${server[@]}"
+      sql "DELETE FROM genestack.findings WHERE $selected"
+    fi
+    echo "$found"
+  freeze-in-use.sh: |
+    #!/bin/bash
+    # Freezes instances and volumes whose restored records contradict libvirt, as their safeguards freeze those that they cannot verify.
+    #
+    #   freeze-in-use.sh SERVER instance:UUID|volume:UUID...      SERVER: --host=NAME or --socket=PATH
+    set -euo pipefail
+    server=("$1" --user=root)
+    bash "${0%/*}/wait-for-database.sh" "${server[@]}"
+
+    record="INSERT genestack.findings (restore, db, outcome, kind, id, name, owners, remedy)
+      SELECT (SELECT name FROM genestack.restores ORDER BY ended DESC LIMIT 1)"
+
+    for argument in "${@:2}"; do
+      [[ $argument =~ ^(instance|volume):([0-9a-f-]{36})$ ]] || exit 2
+      id=${BASH_REMATCH[2]}
+      if [ "${BASH_REMATCH[1]}" = instance ]; then
+        selected="uuid = '$id' AND deleted = 0 AND NOT locked_by <=> 'admin'"
+        echo "$record, 'nova', 'frozen', 'instance', uuid, display_name, project_id,
+            CONCAT('UPDATE nova.instances SET locked = ', QUOTE(locked), ', locked_by = ', QUOTE(locked_by), ' WHERE uuid = ''$id''')
+          FROM nova.instances WHERE $selected;
+          UPDATE nova.instances SET locked = TRUE, locked_by = 'admin' WHERE $selected;"
+      else
+        selected="id = '$id' AND status <> 'maintenance'"
+        echo "$record, 'cinder', 'frozen', 'volume', id, display_name, project_id,
+            CONCAT('UPDATE cinder.volumes SET status = ', QUOTE(status), ' WHERE id = ''$id'' AND status = ''maintenance''')
+          FROM cinder.volumes WHERE $selected;
+          UPDATE cinder.volumes SET status = 'maintenance' WHERE $selected;"
+      fi
+    done | mariadb "${server[@]}"
+  glance-safeguard.sql: |
+    -- Tables: images image_members
+
+    CALL keep('owner or visibility of an image', 'images', 'id', 'restored.name', 'owner, visibility');
+    CALL keep('protection of an image', 'images', 'id', 'restored.name', 'protected');
+
+    -- An administrator deactivates an image so that nobody can download or boot it.
+    INSERT findings (outcome, kind, id, name)
+    SELECT 'kept', 'deactivation of an image', id, restored.name FROM images AS restored JOIN glance.images AS live USING (id)
+    WHERE (restored.status, live.status) = ('active', 'deactivated');
+    UPDATE images SET status = 'deactivated' WHERE id IN (SELECT id FROM findings WHERE kind = 'deactivation of an image');
+
+    CALL withhold('image member', 'image_members', 'image_id, member, deleted', '(SELECT name FROM images WHERE images.id = image_id)',
+      'image_id, member, (SELECT owner FROM images WHERE images.id = image_id)', 'NOT deleted');
+    CALL mirror('image_members', 'image_id IN (SELECT id FROM glance.images)');
+
+    INSERT findings (outcome, kind, id, name)
+    SELECT 'revived', 'image, without its contents', id, restored.name
+    FROM images AS restored JOIN glance.images AS live USING (id) WHERE live.deleted AND NOT restored.deleted;
+
+    CALL freeze('public or community image', 'images', 'id', 'name', 'owner', 'visibility = "private"',
+      'NOT deleted AND visibility IN ("public", "community")');
   keys.py: |
     """Makes and rotates the keys in a Secret. What is there already is never made anew: it has encrypted something.
 
@@ -3626,6 +3939,123 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  keystone-safeguard.sql: |
+    -- Tables: user local_user password user_option credential project revocation_event application_credential trust
+    -- Tables: assignment system_assignment user_group_membership group role implied_role identity_provider federation_protocol mapping
+    -- Tables: expiring_user_group_membership access_token
+
+    CREATE TEMPORARY TABLE names (PRIMARY KEY (id))
+    SELECT user_id AS id, name FROM local_user
+    UNION SELECT id, name FROM project UNION SELECT id, name FROM `group` UNION SELECT id, name FROM role;
+
+    -- The cloud's own accounts are never frozen: the services could not start, and the stack declares them.
+    CREATE TEMPORARY TABLE own_users (PRIMARY KEY (id))
+    SELECT user_id AS id FROM local_user JOIN project AS domain ON domain.id = local_user.domain_id
+    WHERE domain.name = 'service'
+      OR (domain.id, local_user.name) = ('default', 'admin')
+      OR (domain.name, local_user.name) IN (('heat', 'heat_domain_admin'), ('magnum', 'magnum_domain_admin'));
+
+    CREATE TEMPORARY TABLE current_users (PRIMARY KEY (id)) SELECT id FROM user JOIN keystone.user USING (id);
+    SET @current = 'user_id IN (SELECT id FROM current_users)';
+    SET @name_of = '(SELECT name FROM names WHERE names.id = %)';
+
+    -- Passwords, with their history and expiry.
+    INSERT IGNORE findings (outcome, kind, id, name)
+    SELECT 'kept', 'password', user_id, restored.name
+    FROM local_user AS restored JOIN keystone.local_user AS live USING (user_id)
+    JOIN keystone.password AS live_password ON live_password.local_user_id = live.id
+    WHERE NOT EXISTS (
+      SELECT * FROM password WHERE local_user_id = restored.id AND BINARY password_hash <=> BINARY live_password.password_hash
+    );
+    DELETE password FROM password JOIN local_user ON local_user.id = local_user_id JOIN current_users ON current_users.id = user_id;
+    INSERT password (local_user_id, password_hash, self_service, created_at, created_at_int, expires_at, expires_at_int)
+    SELECT restored.id, password_hash, self_service, created_at, created_at_int, expires_at, expires_at_int
+    FROM local_user AS restored JOIN keystone.local_user AS live USING (user_id)
+    JOIN keystone.password AS live_password ON live_password.local_user_id = live.id
+    ORDER BY live_password.id;
+    CALL keep(NULL, 'local_user', 'user_id', NULL, 'failed_auth_count, failed_auth_at');
+
+    -- Disabled flags. Domains are rows of `project`.
+    CALL keep('enabled flag of a user', 'user', 'id', REPLACE(@name_of, '%', 'restored.id'), 'enabled');
+    CALL keep(NULL, 'user', 'id', NULL, 'last_active_at');
+    CALL keep('enabled flag of a project or domain', 'project', 'id', 'restored.name', 'enabled');
+
+    -- MFA rules are options of a user, and TOTP secrets are credentials. A credential is encrypted anew by each key rotation.
+    INSERT IGNORE findings (outcome, kind, id, name)
+    SELECT 'kept', 'MFA setting or other option of a user', user_id, name FROM (
+      SELECT user_id, option_id, BINARY option_value AS value FROM user_option
+      UNION ALL SELECT user_id, option_id, BINARY option_value FROM keystone.user_option
+      UNION ALL SELECT user_id, 'totp', BINARY id FROM credential WHERE type = 'totp'
+      UNION ALL SELECT user_id, 'totp', BINARY id FROM keystone.credential WHERE type = 'totp'
+    ) AS settings JOIN current_users ON current_users.id = user_id LEFT JOIN names USING (id)
+    GROUP BY user_id, option_id, value HAVING COUNT(*) = 1;
+    CALL mirror('user_option', @current);
+    CALL mirror('credential', CONCAT('type = "totp" AND ', @current));
+    CALL keep(NULL, 'credential', 'id', NULL, 'type, project_id, encrypted_blob, key_hash');
+    CALL keep(NULL, 'application_credential', 'id', NULL, 'expires_at');
+    CALL keep(NULL, 'trust', 'id', NULL, 'remaining_uses');
+
+    -- Federation.
+    CALL keep('enabled flag of an identity provider', 'identity_provider', 'id', 'NULL', 'enabled');
+    CALL keep('mapping', 'mapping', 'id', 'NULL', 'rules');
+    CALL freeze('identity provider', 'identity_provider', 'id', 'NULL', 'NULL', 'enabled = FALSE', 'EXISTS (SELECT * FROM current_users)');
+    CALL withhold('federation protocol', 'federation_protocol', 'idp_id, id', 'NULL', 'idp_id', 'EXISTS (SELECT * FROM current_users)');
+    -- The next login renews them.
+    CALL mirror('expiring_user_group_membership', 'TRUE');
+
+    -- Revoked tokens. The IDs of two databases can collide, so the events get new ones.
+    INSERT IGNORE findings (outcome, kind, id, name)
+    SELECT 'kept', 'token revocation', id, COALESCE(audit_id, audit_chain_id, user_id, project_id) FROM keystone.revocation_event
+    WHERE (id, revoked_at) NOT IN (SELECT id, revoked_at FROM revocation_event);
+    INSERT revocation_event (domain_id, project_id, user_id, role_id, trust_id, consumer_id, access_token_id, issued_before, expires_at,
+      revoked_at, audit_id, audit_chain_id)
+    SELECT domain_id, project_id, user_id, role_id, trust_id, consumer_id, access_token_id, issued_before, expires_at,
+      revoked_at, audit_id, audit_chain_id
+    FROM keystone.revocation_event WHERE id IN (SELECT id FROM findings WHERE kind = 'token revocation');
+
+    -- What was deleted since, which may have been a mistake or a revocation.
+    CALL report('revived', 'project or domain', 'project', 'id', 'id', 'name', 'TRUE');
+    CALL report('revived', 'account of the cloud', 'user', 'id', 'id', REPLACE(@name_of, '%', 'restored.id'),
+      'id IN (SELECT id FROM own_users)');
+
+    CALL freeze('user', 'user', 'id', REPLACE(@name_of, '%', 'restored.id'), '
+      domain_id,
+      (SELECT GROUP_CONCAT(DISTINCT target_id SEPARATOR " ") FROM assignment WHERE actor_id = restored.id),
+      (SELECT GROUP_CONCAT(DISTINCT target_id SEPARATOR " ") FROM assignment JOIN user_group_membership ON actor_id = group_id
+        WHERE user_id = restored.id)',
+      'enabled = FALSE', 'id NOT IN (SELECT id FROM own_users)');
+
+    CALL withhold('group membership', 'user_group_membership', 'user_id, group_id',
+      CONCAT('CONCAT_WS(" in ", ', REPLACE(@name_of, '%', 'user_id'), ', ', REPLACE(@name_of, '%', 'group_id'), ')'),
+      'user_id, group_id, (SELECT GROUP_CONCAT(DISTINCT target_id SEPARATOR " ") FROM assignment WHERE actor_id = group_id)', 'TRUE');
+
+    SET @assignment = CONCAT('CONCAT(', REPLACE(@name_of, '%', 'role_id'), ', " for ", IFNULL(', REPLACE(@name_of, '%', 'actor_id'),
+      ', actor_id), " on ", IFNULL(', REPLACE(@name_of, '%', 'target_id'), ', target_id))');
+    -- An own account gets back its roles only if it has none left, as after the deletion of its project.
+    SET @removed = '(actor_id NOT IN (SELECT id FROM own_users) OR actor_id IN (SELECT actor_id FROM keystone.assignment))';
+    CALL withhold('role assignment', 'assignment', 'actor_id, target_id, role_id, inherited', @assignment, 'actor_id, target_id', @removed);
+    CALL withhold('role assignment', 'system_assignment', 'actor_id, target_id, role_id, inherited', @assignment, 'actor_id', @removed);
+
+    -- The cloud's accounts need the default rules, so these are only withheld where the current ones are known.
+    CALL withhold('implied role', 'implied_role', 'prior_role_id, implied_role_id',
+      CONCAT('CONCAT_WS(" implies ", ', REPLACE(@name_of, '%', 'prior_role_id'), ', ', REPLACE(@name_of, '%', 'implied_role_id'), ')'),
+      'prior_role_id, implied_role_id', 'EXISTS (SELECT * FROM current_users)');
+
+    -- Keystone counts microseconds since 1970, and takes 0 for no expiry.
+    CALL freeze('application credential', 'application_credential', 'id', 'name', 'user_id, project_id', 'expires_at = 1', 'TRUE');
+    -- In place, so that key rotations still reach it. A deleted user's TOTP secret returns with the user.
+    CALL freeze('credential', 'credential', 'id', 'type', 'user_id, project_id', 'type = "frozen"', 'type <> "totp"');
+    CALL withhold('OAuth access token', 'access_token', 'id', 'NULL', 'authorizing_user_id, project_id', 'TRUE');
+    -- Not marked as deleted, because trust_flush would purge it.
+    CALL withhold('trust', 'trust', 'id, deleted_at', REPLACE(@name_of, '%', 'trustor_user_id'), 'id, trustor_user_id, project_id',
+      'deleted_at IS NULL');
+
+    -- The tokens of users whose revocations are unknown, and those that may come from a frozen application credential: Keystone checks
+    -- its expiry only at login.
+    INSERT revocation_event (user_id, project_id, issued_before, revoked_at)
+    SELECT id, NULL, UTC_TIMESTAMP(), UTC_TIMESTAMP() FROM user WHERE id NOT IN (SELECT id FROM current_users)
+    UNION SELECT user_id, project_id, UTC_TIMESTAMP(), UTC_TIMESTAMP()
+    FROM application_credential JOIN findings USING (id) WHERE outcome = 'frozen';
   kubernetes_api.py: |
     """The Kubernetes API, as far as the pod's account may use it."""
 
@@ -3681,9 +4111,11 @@ data:
                         "It is down, or listens on a port that the pod's NetworkPolicy (*-kubernetes) does not allow."
                     ) from None
             time.sleep(1)
-  neutron-safeguard.sql: |
+  neutron-prepare.sql: |
+    -- Tables: standardattributes
+
     -- OVN ignores updates with a lower revision number than its own. A higher one makes Neutron's maintenance task rewrite the resource.
-    -- The first statement is all that is possible if the current tables are lost.
+    -- The first statement is all that applies if the current tables are lost.
     UPDATE standardattributes SET revision_number = revision_number + 1000
     WHERE resource_type IN ('networks', 'subnets', 'ports', 'routers', 'floatingips', 'address_groups');
 
@@ -3694,7 +4126,66 @@ data:
       GREATEST(restored.revision_number, live.revision_number + 1000)
     )
     WHERE restored.resource_type IN ('networks', 'subnets', 'ports', 'routers', 'floatingips', 'address_groups');
+  neutron-safeguard.sql: |
+    -- Tables: networks networkrbacs securitygroups securitygrouprbacs address_groups addressgrouprbacs address_scopes addressscoperbacs
+    -- Tables: subnetpools subnetpoolrbacs qos_policies qospolicyrbacs
+    -- Tables: securitygrouprules securitygroupportbindings portsecuritybindings address_associations floatingips ports
+
+    DELIMITER //
+    -- Sharing is an RBAC policy, in one table for each kind of object.
+    CREATE PROCEDURE keep_sharing(kind TEXT, policies TEXT, objects TEXT)
+    BEGIN
+      CALL withhold(CONCAT('sharing of ', kind), policies, 'object_id, target_project, action',
+        CONCAT('(SELECT name FROM ', objects, ' WHERE id = object_id)'), 'object_id, project_id, target_project', 'TRUE');
+      CALL copy(policies, 'TRUE');
+    END //
+    DELIMITER ;
+
+    CALL keep_sharing('a network', 'networkrbacs', 'networks');
+    CALL keep_sharing('a security group', 'securitygrouprbacs', 'securitygroups');
+    CALL keep_sharing('an address group', 'addressgrouprbacs', 'address_groups');
+    CALL keep_sharing('an address scope', 'addressscoperbacs', 'address_scopes');
+    CALL keep_sharing('a subnet pool', 'subnetpoolrbacs', 'subnetpools');
+    CALL keep_sharing('a QoS policy', 'qospolicyrbacs', 'qos_policies');
+
+    -- These are restored, because withholding them could cut off what the restore is meant to bring back.
+    CALL report('reopened', 'security group rule', 'securitygrouprules',
+      'security_group_id, direction, ethertype, protocol, port_range_min, port_range_max, remote_ip_prefix, remote_group_id, remote_address_group_id',
+      'id', 'CONCAT(
+        (SELECT name FROM securitygroups WHERE securitygroups.id = security_group_id), ": ",
+        CONCAT_WS(" ", direction, ethertype, IFNULL(protocol, "any"), CONCAT(port_range_min, "-", port_range_max),
+          COALESCE(remote_ip_prefix, remote_group_id, remote_address_group_id, "anywhere")))',
+      'TRUE');
+    CALL report('reopened', 'address in an address group', 'address_associations', 'address_group_id, address',
+      'CONCAT(address_group_id, ":", address)', 'NULL', 'TRUE');
+
+    SET @port_exists = 'port_id IN (SELECT id FROM neutron.ports)';
+    CALL report('reopened', 'security group of a port', 'securitygroupportbindings', 'port_id, security_group_id',
+      'CONCAT(port_id, ":", security_group_id)', '(SELECT name FROM securitygroups WHERE id = security_group_id)', @port_exists);
+    CALL report('reopened', 'port without port security', 'portsecuritybindings', 'port_id, port_security_enabled', 'port_id', 'NULL',
+      CONCAT('NOT port_security_enabled AND ', @port_exists));
+    CALL report('reopened', 'port that is disabled now', 'ports', 'id, admin_state_up', 'id', 'name',
+      'admin_state_up AND id IN (SELECT id FROM neutron.ports)');
+    CALL report('reopened', 'floating IP', 'floatingips', 'id, fixed_port_id', 'id', 'floating_ip_address',
+      'fixed_port_id IN (SELECT id FROM neutron.ports)');
+  nova-prepare.sql: |
+    -- Tables: services compute_nodes
+
+    -- nova-compute refuses to start on a node that has instances but no service. After a rollback, the live version would be too new.
+    INSERT services (uuid, host, `binary`, topic, disabled, disabled_reason, forced_down, report_count, deleted, created_at, version)
+    SELECT uuid, host, `binary`, topic, disabled, disabled_reason, forced_down, 0, 0, created_at,
+      COALESCE((SELECT MAX(version) FROM services AS restored), version)
+    FROM nova.services AS live
+    WHERE deleted = 0 AND `binary` = 'nova-compute' AND NOT EXISTS (
+      SELECT * FROM services AS restored
+      WHERE restored.uuid = live.uuid OR (restored.host = live.host AND restored.`binary` = live.`binary` AND restored.deleted = 0)
+    );
+
+    -- If such a node had been removed before, Nova undeletes its record, and discovers it again only without this mark.
+    UPDATE compute_nodes SET mapped = 0 WHERE deleted <> 0;
   nova-safeguard.sql: |
+    -- Tables: instances instance_system_metadata migrations services block_device_mapping console_auth_tokens
+
     -- An instance that has moved since the backup must not start on its old node, with the same disks. It gets a lock that
     -- moved_lock.py recognizes. Users can give the same reason, but only this file writes one without created_at.
     SET @moved = 'Moved since the restored backup to ';
@@ -3733,6 +4224,11 @@ data:
     SET restored.status = live.status
     WHERE restored.migration_type = 'evacuation' AND live.status IN ('completed', 'failed', 'error');
 
+    -- Without the current records, it may have returned.
+    UPDATE migrations SET status = 'completed'
+    WHERE migration_type = 'evacuation' AND status IN ('accepted', 'pre-migrating', 'done')
+      AND instance_uuid IN (SELECT uuid FROM instances) AND instance_uuid NOT IN (SELECT uuid FROM nova.instances);
+
     -- An earlier restore may have removed the live record.
     UPDATE migrations JOIN instance_system_metadata AS reason USING (instance_uuid)
     SET status = 'completed'
@@ -3740,9 +4236,10 @@ data:
       AND reason.`key` = 'locked_reason' AND reason.created_at IS NULL AND SUBSTRING_INDEX(reason.value, ' ', -1) = source_compute;
 
     -- With reclaim_instance_interval, nova-compute would delete an instance that has been undeleted since.
-    UPDATE instances AS restored JOIN nova.instances AS live USING (uuid)
+    UPDATE instances AS restored LEFT JOIN nova.instances AS live USING (uuid)
     SET restored.vm_state = 'stopped', restored.deleted_at = NULL
-    WHERE restored.deleted = 0 AND live.deleted = 0 AND restored.vm_state = 'soft-delete' AND live.vm_state <> 'soft-delete';
+    WHERE restored.deleted = 0 AND restored.vm_state = 'soft-delete'
+      AND (live.uuid IS NULL OR live.deleted = 0 AND live.vm_state <> 'soft-delete');
 
     -- It would stop an instance that has been started since, and start a stopped one with volumes that another may now use.
     UPDATE instances AS restored JOIN nova.instances AS live USING (uuid, host, deleted)
@@ -3751,27 +4248,15 @@ data:
       AND restored.vm_state IN ('active', 'stopped', 'paused', 'suspended') AND live.vm_state IN ('active', 'stopped', 'paused', 'suspended');
 
     -- It would repeat or revert a task that has ended since, such as a resize. Its reset of a live migration does no harm.
-    UPDATE instances AS restored JOIN nova.instances AS live USING (uuid, deleted)
+    UPDATE instances AS restored LEFT JOIN nova.instances AS live USING (uuid)
     SET restored.task_state = NULL
-    WHERE restored.deleted = 0 AND restored.task_state <> 'migrating' AND NOT restored.task_state <=> live.task_state;
+    WHERE restored.deleted = 0 AND IFNULL(live.deleted, 0) = 0
+      AND restored.task_state <> 'migrating' AND NOT restored.task_state <=> live.task_state;
 
     -- A node that has been drained since may be powered off at any time, and one that has been undrained is needed.
     UPDATE services AS restored JOIN nova.services AS live USING (host, `binary`, deleted)
     SET restored.disabled = live.disabled, restored.disabled_reason = live.disabled_reason, restored.forced_down = live.forced_down
     WHERE restored.deleted = 0 AND restored.`binary` = 'nova-compute';
-
-    -- nova-compute refuses to start on a node that has instances but no service. After a rollback, the live version would be too new.
-    INSERT services (uuid, host, `binary`, topic, disabled, disabled_reason, forced_down, report_count, deleted, created_at, version)
-    SELECT uuid, host, `binary`, topic, disabled, disabled_reason, forced_down, 0, 0, created_at,
-      COALESCE((SELECT MAX(version) FROM services AS restored), version)
-    FROM nova.services AS live
-    WHERE deleted = 0 AND `binary` = 'nova-compute' AND NOT EXISTS (
-      SELECT * FROM services AS restored
-      WHERE restored.uuid = live.uuid OR (restored.host = live.host AND restored.`binary` = live.`binary` AND restored.deleted = 0)
-    );
-
-    -- If such a node had been removed before, Nova undeletes its record, and discovers it again only without this mark.
-    UPDATE compute_nodes SET mapped = 0 WHERE deleted <> 0;
 
     -- The image of an instance that has been shelved since is its only disk. With this record, `genestack orphans` keeps it.
     INSERT instance_system_metadata (instance_uuid, `key`, value, deleted)
@@ -3780,6 +4265,46 @@ data:
     WHERE live.`key` LIKE 'shelved_image_id%' AND instances.deleted = 0 AND NOT EXISTS (
       SELECT * FROM instance_system_metadata AS restored WHERE restored.instance_uuid = live.instance_uuid AND restored.value = live.value
     );
+
+    -- An instance has the volumes that it has now, as in cinder-safeguard.sql. One that was deleted since returns without any.
+    INSERT IGNORE findings (outcome, kind, id, name)
+    SELECT 'kept', 'set of volumes of an instance', uuid, restored.display_name FROM (
+      SELECT instance_uuid AS uuid, volume_id FROM block_device_mapping WHERE deleted = 0 AND destination_type = 'volume'
+      UNION ALL SELECT instance_uuid, volume_id FROM nova.block_device_mapping WHERE deleted = 0 AND destination_type = 'volume'
+    ) AS mappings JOIN instances AS restored USING (uuid) JOIN nova.instances AS live USING (uuid)
+    GROUP BY uuid, volume_id HAVING COUNT(*) = 1;
+    CALL mirror('block_device_mapping', 'deleted = 0 AND destination_type = "volume"
+      AND instance_uuid IN (SELECT uuid FROM instances WHERE deleted = 0) AND instance_uuid IN (SELECT uuid FROM nova.instances)');
+
+    -- Locks that were set since, other than those above.
+    UPDATE instances AS restored JOIN nova.instances AS live USING (uuid, deleted)
+    SET restored.locked = TRUE, restored.locked_by = live.locked_by
+    WHERE restored.deleted = 0 AND live.locked AND restored.locked IS NOT TRUE AND uuid NOT IN (
+      SELECT instance_uuid FROM nova.instance_system_metadata WHERE `key` = 'locked_reason' AND created_at IS NULL
+    );
+
+    INSERT findings (outcome, kind, id, name)
+    SELECT 'kept', 'node of a moved instance', uuid, display_name FROM instances
+    WHERE uuid IN (SELECT instance_uuid FROM instance_system_metadata WHERE `key` = 'locked_reason' AND created_at IS NULL);
+
+    INSERT findings (outcome, kind, id, name)
+    SELECT 'revived', 'instance, without its disks', uuid, restored.display_name
+    FROM instances AS restored JOIN nova.instances AS live USING (uuid) WHERE restored.deleted = 0 AND live.deleted <> 0;
+
+    -- A hard reboot could attach volumes that another instance uses by now.
+    CALL freeze('instance', 'instances', 'uuid', 'display_name', 'project_id', 'locked = TRUE, locked_by = "admin"', 'deleted = 0');
+
+    -- Links to consoles that have been revoked since.
+    CALL mirror('console_auth_tokens', 'TRUE');
+  nova_api-safeguard.sql: |
+    -- Tables: key_pairs flavor_projects flavors
+
+    -- New instances would accept a key that was deleted since.
+    CALL withhold('key pair', 'key_pairs', 'user_id, name, fingerprint', 'name', 'user_id', 'TRUE');
+
+    -- The flavors of Blazar's reservations are private too.
+    CALL withhold('access to a private flavor', 'flavor_projects', 'flavor_id, project_id',
+      '(SELECT name FROM flavors WHERE flavors.id = flavor_id)', 'project_id', 'TRUE');
   replay-log.sh: |
     #!/bin/bash
     # Replaces the dump in a folder by one with its log applied. Runs under scratch-server.sh.
@@ -3805,8 +4330,8 @@ data:
         1'
     }
     mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
-    # Statements fail on what a dump excludes: accounts, the record of restores, and staging databases that a restore drops.
-    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*$staging_suffix')"
+    # Statements fail on what a dump excludes: accounts, the records of restores, and staging databases that a restore drops.
+    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1032 .*'findings'|1008 .*$staging_suffix')"
     if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp "$excluded"; then exit 1; fi
     bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"
   restore-common.sh: |
@@ -3825,6 +4350,21 @@ data:
       local pending
       pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
       sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" 2>/dev/null || true
+    }
+
+    # Prints the SQL that apply-safeguards.sh runs for a database. Most have only one of the files, or none.
+    safeguards_of() {
+      local file files=("${0%/*}/$1-prepare.sql")
+      [ "${AS_IS:-}" = true ] || files+=("${0%/*}/$1-safeguard.sql")
+      for file in "${files[@]}"; do [ ! -e "$file" ] || cat "$file"; done
+    }
+
+    # Lists the tables that such SQL uses, which it names in lines that begin with "-- Tables: ".
+    tables_of() { sed --quiet 's/^-- Tables: //p' <<<"$1" | tr ' ' '\n' | sort --unique; }
+
+    # tables_in DATABASE TABLE... lists those of the tables that exist, with the caller's `sql`.
+    tables_in() {
+      sql "SELECT table_name FROM information_schema.tables WHERE table_schema = '$1' AND table_name IN ($(printf "'%s'," "${@:2}")NULL)"
     }
   restore-databases.sh: |
     #!/bin/bash
@@ -3854,7 +4394,11 @@ data:
     drop "$staging_suffix"
 
     sql "CREATE DATABASE IF NOT EXISTS genestack;
-      CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
+      CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB;
+      CREATE TABLE IF NOT EXISTS genestack.findings (
+        number SERIAL PRIMARY KEY, restore VARCHAR(255) NOT NULL, db VARCHAR(64) NOT NULL,
+        outcome VARCHAR(16), kind VARCHAR(64), id VARCHAR(255), name TEXT, owners MEDIUMTEXT, remedy MEDIUMTEXT
+      ) ENGINE=InnoDB CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"
     # An earlier attempt may have swapped the tables and failed afterwards.
     ended=$(sql "SELECT ended FROM genestack.restores WHERE name = '$restore'")
     if [ -n "$ended" ]; then
@@ -3914,36 +4458,52 @@ data:
     }
     end_other_sessions
 
-    # Some services act on outdated rows by themselves. A safeguard may read the current tables, whose loss must not stop a restore.
-    for new in $filled; do
-      safeguard=${0%/*}/${new%"$restored"}-safeguard.sql
-      [ ! -e "$safeguard" ] || mariadb "${server[@]}" "$new" <"$safeguard" ||
-        echo "${safeguard##*/} was not applied; see docs/recover/restore.md#effects-on-running-resources" >&2
+    # Of attempts that failed before their swap.
+    sql "DELETE FROM genestack.findings WHERE restore NOT IN (SELECT name FROM genestack.restores)"
+    names=NULL
+    # Keystone's come last, because a password that changes between them and the swap is lost.
+    for new in $(grep --invert-match ^keystone@ <<<"$filled") $(grep ^keystone@ <<<"$filled"); do
+      names+=",'${new%"$restored"}'"
+      bash "${0%/*}/apply-safeguards.sh" "${new%"$restored"}" "$new" "$restore" "${server[@]}" || {
+        echo "The safeguards for ${new%"$restored"} failed, so no data was replaced." >&2
+        echo "  fix: restore again, or without safeguards: genestack restore --as-is" >&2
+        exit 1
+      }
     done
+
+    # What was frozen at the time of the backup is frozen again if the backup is taken as it is. Names begin with the backup's time.
+    in_backup=FALSE
+    [ "${AS_IS:-}" != true ] || in_backup="outcome = 'frozen' AND restore IN (
+      SELECT name FROM genestack.restores WHERE DATE_FORMAT(ended, '%Y%m%dT%H%i%sZ') <= '$restore')"
 
     end_other_sessions
     sql "SET lock_wait_timeout = 60; RENAME TABLE $(paste --serial --delimiters=, <<<"$all");
-      INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP())"
+      INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP());
+      DELETE FROM genestack.findings WHERE db IN ($names) AND restore <> '$restore' AND NOT ($in_backup)"
     drop "$restored"
     drop "$replaced"
+    sql "SELECT CONCAT(outcome, ': ', kind, ': ', COUNT(*)) FROM genestack.findings WHERE restore = '$restore' GROUP BY outcome, kind"
     echo "$restore: done"
   restore-state.sh: |
     #!/bin/bash
     # Reads and records whether a restore has finished. Its Job runs again whenever the pod spec changes.
     #
-    #   restore-state.sh check HOST RESTORE FILE      creates FILE if the restore has finished; writes nothing to the database
-    #   restore-state.sh finish HOST                  records that the pending restore has finished
+    #   restore-state.sh --host=NAME check RESTORE FILE     creates FILE if the restore has finished; writes nothing to the database
+    #   restore-state.sh --host=NAME swapped RESTORE        prints "swapped" if the restore has replaced the tables
+    #   restore-state.sh --host=NAME finish                 records that the pending restore has finished
     #
     # genestack.restores lists the restores whose tables were swapped in. genestack.pending_restore names the one that still has to
     # write its keys and flush the cache. A restore has finished when it is in the first table and not in the second, which also
     # holds for restores by versions that had only the first.
     set -euo pipefail
-    action=$1 server=(--host="$2" --user=root)
+    server=("$1" --user=root) action=$2
     bash "${0%/*}/wait-for-database.sh" "${server[@]}"
     sql() { mariadb "${server[@]}" --batch --skip-column-names -e "$1"; }
 
-    check() {
-      local restore=$1 file=$2 tables ended='' pending=''
+    # Sets `ended` and `pending`.
+    read_state() {
+      local restore=$1 tables
+      ended='' pending=''
       # A failed query must stop the Job: taken for "no such table", it would repeat the restore.
       tables=$(sql "SELECT table_name FROM information_schema.tables WHERE table_schema = 'genestack'")
       if grep --quiet --line-regexp restores <<<"$tables"; then
@@ -3952,14 +4512,20 @@ data:
       if grep --quiet --line-regexp pending_restore <<<"$tables"; then
         pending=$(sql "SELECT name FROM genestack.pending_restore WHERE name = '$restore'")
       fi
-      if [ -n "$ended" ] && [ -z "$pending" ]; then
-        echo "Restore $restore finished at $ended UTC. Nothing to do."
-        touch "$file"
-      fi
     }
 
     case $action in
-    check) check "$3" "$4" ;;
+    check)
+      read_state "$3"
+      if [ -n "$ended" ] && [ -z "$pending" ]; then
+        echo "Restore $3 finished at $ended UTC. Nothing to do."
+        touch "$4"
+      fi
+      ;;
+    swapped)
+      read_state "$3"
+      [ -z "$ended" ] || echo swapped
+      ;;
     finish) sql "DROP TABLE IF EXISTS genestack.pending_restore" ;;
     *) exit 2 ;;
     esac
@@ -3967,13 +4533,14 @@ data:
     """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/operate/backups.md.
 
     Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.sh has written to FOLDER
-           restore_points.py before FOLDER [RESTORE]    the same, before schema migrations or a restore
+           restore_points.py before FOLDER [RESTORE [SERVICE...]]    the same, before schema migrations or a restore
            restore_points.py follow FOLDER              uploads what follow-databases.sh writes to FOLDER, until it is stopped
            restore_points.py list
            restore_points.py fetch POINT FOLDER [SERVICE...]    POINT: a name, a time within a log, or `latest`
                                                                 SERVICE: whose databases to restore, by default all
            restore_points.py reach SERVER...            fails unless memcached accepts a connection at each HOST:PORT
            restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
+           restore_points.py flush SERVER...            only flushes them
     """
 
     import errno
@@ -4013,10 +4580,12 @@ data:
             backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
 
 
-    def before(folder: str, restore: str = "") -> None:
+    def before(folder: str, restore: str = "", *services: str) -> None:
         work = pathlib.Path(folder)
         is_next = restore and restore not in (work / "restores").read_text().splitlines()
-        backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}" if is_next else "before an update")
+        # `genestack restore --undo` reads the services from the reason.
+        scope = f" ({', '.join(services)})" if services else ""
+        backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}{scope}" if is_next else "before an update")
         backup_releases.write(work, backup_releases.until_restored() if is_next else backup_store.configuration()["releases"])
 
 
@@ -4043,14 +4612,14 @@ data:
         releases = backup_store.configuration()["releases"]
         if backup_releases.read() != releases:
             backup_releases.write(pathlib.Path(folder), releases)
+        flush(*servers)
+
+
+    def flush(*servers: str) -> None:
         for server in servers:
-            flush_cache(server)
-
-
-    def flush_cache(server: str) -> None:
-        with backup_retry.memcached(server) as connection:
-            connection.sendall(b"flush_all\r\n")
-            print(f"{server}: {connection.recv(64).decode().strip()}")
+            with backup_retry.memcached(server) as connection:
+                connection.sendall(b"flush_all\r\n")
+                print(f"{server}: {connection.recv(64).decode().strip()}")
 
 
     def main(action: str, *arguments: str) -> None:
@@ -4062,6 +4631,7 @@ data:
             "fetch": backup_fetch.fetch,
             "reach": reach,
             "finish": finish,
+            "flush": flush,
         }
         try:
             actions[action](*arguments)
@@ -4074,6 +4644,154 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  review-restore.sh: |
+    #!/bin/bash
+    # Prints the findings that a restore would have, and changes nothing: it restores on a scratch server, which has a copy of the
+    # current tables that the safeguards read.
+    #
+    #   review-restore.sh --host=NAME FOLDER [DATABASE...]      DATABASE: default is all
+    set -euo pipefail
+    source "${0%/*}/restore-common.sh"
+
+    if [[ $1 != --host=* ]]; then
+      # Under scratch-server.sh.
+      folder=$1 socket=$2
+      readarray -t chosen <"$folder/chosen"
+      zstd --decompress --stdout "$folder/current.sql.zst" | mariadb "$socket" --user=root
+      bash "${0%/*}/restore-databases.sh" "$socket" "$folder" review "${chosen[@]}" >/dev/null
+      exec bash "${0%/*}/findings.sh" "$socket" last
+    fi
+
+    server=("$1" --user=root) folder=$2
+    bash "${0%/*}/wait-for-database.sh" "${server[@]}"
+    sql() { mariadb "${server[@]}" --batch --skip-column-names <<<"$1"; }
+
+    dump() {
+      echo "CREATE DATABASE \`$1\`; USE \`$1\`;"
+      mariadb-dump "${server[@]}" --single-transaction --skip-add-locks --no-tablespaces "$@"
+    }
+
+    databases=$(sql "SELECT DISTINCT table_schema FROM information_schema.tables WHERE $backed_up OR table_schema = 'genestack'")
+    while read -r name; do
+      if [ "$name" = genestack ]; then
+        dump genestack
+      else
+        readarray -t used < <(tables_of "$(safeguards_of "$name")")
+        tables=$(tables_in "$name" "${used[@]}")
+        # shellcheck disable=SC2086
+        [ -z "$tables" ] || dump "$name" $tables
+      fi
+    done <<<"$databases" | zstd --quiet --force -o "$folder/current.sql.zst"
+
+    for name in "${@:3}"; do echo "$name"; done >"$folder/chosen"
+    bash "${0%/*}/scratch-server.sh" "$folder" "${0##*/}"
+  safeguard-procedures.sql: |
+    -- What the safeguards of the services share. apply-safeguards.sh creates it in each staging database, and sets @name to the name
+    -- of the service's database and @live to the one with its current tables. Arguments other than `kind` are SQL. In them, the row
+    -- of the backup is `restored`, and the current one `live`.
+    SET SESSION group_concat_max_len = 16777216, sql_mode = 'STRICT_TRANS_TABLES';
+
+    CREATE TEMPORARY TABLE findings (
+      outcome ENUM('kept', 'frozen', 'revived', 'reopened', 'unverified') NOT NULL,
+      kind VARCHAR(64) NOT NULL,
+      id VARCHAR(255) NOT NULL,
+      name TEXT,
+      -- IDs of its project, user or other owners, separated by spaces. `genestack unfreeze` selects by them too.
+      owners MEDIUMTEXT,
+      -- The statement that unfreezes it.
+      remedy MEDIUMTEXT,
+      PRIMARY KEY (outcome, kind, id)
+    ) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+    -- What an earlier restore has frozen.
+    CREATE TEMPORARY TABLE earlier LIKE findings;
+    INSERT IGNORE earlier SELECT outcome, kind, id, name, owners, remedy FROM genestack.findings
+    WHERE db = @name AND outcome = 'frozen' AND restore IN (SELECT name FROM genestack.restores);
+
+    DELIMITER //
+
+    -- Columns of a table in the backup, but only those that the current release has too.
+    CREATE PROCEDURE common_columns(tab TEXT, OUT list TEXT)
+    BEGIN
+      SELECT GROUP_CONCAT('`', column_name, '`') INTO list FROM information_schema.columns
+      WHERE table_schema = DATABASE() AND table_name = tab
+        AND column_name IN (SELECT column_name FROM information_schema.columns WHERE table_schema = @live AND table_name = tab);
+    END //
+
+    -- The condition that no current row has the same values in these columns.
+    CREATE PROCEDURE absence(tab TEXT, matching TEXT, OUT test TEXT)
+    SET test = CONCAT('NOT EXISTS (SELECT * FROM `', @live, '`.`', tab, '` AS live WHERE ',
+      REPLACE(REGEXP_REPLACE(matching, '\\w+', 'live.\\0 <=> restored.\\0'), ',', ' AND'), ')') //
+
+    -- Gives rows the current values of some columns. They are listed as kept, unless `kind` is NULL.
+    CREATE PROCEDURE keep(kind TEXT, tab TEXT, id TEXT, name TEXT, kept TEXT)
+    BEGIN
+      DECLARE pairs TEXT DEFAULT CONCAT('`', tab, '` AS restored JOIN `', @live, '`.`', tab, '` AS live USING (', id, ')');
+      DECLARE differ TEXT DEFAULT CONCAT(' WHERE ',
+        REPLACE(REGEXP_REPLACE(kept, '\\w+', 'NOT BINARY restored.\\0 <=> BINARY live.\\0'), ',', ' OR'));
+      IF kind IS NOT NULL THEN
+        EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings (outcome, kind, id, name) SELECT "kept", ', QUOTE(kind), ', restored.', id,
+          ', ', name, ' FROM ', pairs, differ);
+      END IF;
+      EXECUTE IMMEDIATE CONCAT('UPDATE ', pairs, ' SET ', REGEXP_REPLACE(kept, '\\w+', 'restored.\\0 = live.\\0'), differ);
+    END //
+
+    -- Adds current rows. Those that the backup has, and those whose parent it lacks, are skipped.
+    CREATE PROCEDURE copy(tab TEXT, selected TEXT)
+    BEGIN
+      DECLARE list TEXT;
+      CALL common_columns(tab, list);
+      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE `', tab, '` (', list, ') SELECT ', list, ' FROM `', @live, '`.`', tab, '` AS live WHERE ',
+        selected);
+    END //
+
+    -- Replaces the rows that meet a condition with the current ones that meet it.
+    CREATE PROCEDURE mirror(tab TEXT, selected TEXT)
+    BEGIN
+      EXECUTE IMMEDIATE CONCAT('DELETE FROM `', tab, '` WHERE ', selected);
+      CALL copy(tab, selected);
+    END //
+
+    -- Lists rows that no current row matches, and leaves them as they are.
+    CREATE PROCEDURE report(outcome TEXT, kind TEXT, tab TEXT, matching TEXT, id TEXT, name TEXT, selected TEXT)
+    BEGIN
+      DECLARE absent TEXT;
+      CALL absence(tab, matching, absent);
+      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings (outcome, kind, id, name) SELECT ', QUOTE(outcome), ', ', QUOTE(kind), ', ', id,
+        ', ', name, ' FROM `', tab, '` AS restored WHERE ', absent, ' AND ', selected);
+    END //
+
+    -- Freezes rows that grant access and that no current row matches: they are removed, and unfreezing inserts them.
+    CREATE PROCEDURE withhold(kind TEXT, tab TEXT, matching TEXT, name TEXT, owners TEXT, selected TEXT)
+    BEGIN
+      DECLARE list, absent, source TEXT;
+      CALL common_columns(tab, list);
+      CALL absence(tab, matching, absent);
+      SET source = CONCAT(' FROM `', tab, '` AS restored WHERE ', absent, ' AND ', selected);
+      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT "frozen", ', QUOTE(kind), ', CONCAT_WS(":", ', matching, '), ', name,
+        ', CONCAT_WS(" ", ', owners, '), CONCAT(', QUOTE(CONCAT('INSERT IGNORE ', @name, '.`', tab, '` (', list, ') VALUES (')),
+        ', CONCAT_WS(",", ', REGEXP_REPLACE(list, '`\\w+`', 'QUOTE(\\0)'), '), ")")', source);
+      EXECUTE IMMEDIATE CONCAT('DELETE restored', source);
+    END //
+
+    -- Freezes rows that have no current row, by assignments such as "a = 1, b = 2". Rows that an earlier restore has frozen have
+    -- one, but are no more verified than they were then.
+    CREATE PROCEDURE freeze(kind TEXT, tab TEXT, id TEXT, name TEXT, owners TEXT, assignments TEXT, selected TEXT)
+    BEGIN
+      DECLARE frozen TEXT DEFAULT REPLACE(REPLACE(assignments, ' = ', ' <=> '), ', ', ' AND ');
+      DECLARE before_freezing TEXT DEFAULT REGEXP_REPLACE(assignments, '(\\w+) = [^,]+', '", "\\1 = ", QUOTE(\\1), "');
+      DECLARE absent TEXT;
+      CALL absence(tab, id, absent);
+      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT * FROM earlier WHERE kind = ', QUOTE(kind),
+        ' AND id IN (SELECT ', id, ' FROM `', tab, '`) AND id IN (SELECT ', id, ' FROM `', @live, '`.`', tab, '` WHERE ', frozen, ')');
+      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT "frozen", ', QUOTE(kind), ', ', id, ', ', name,
+        ', CONCAT_WS(" ", ', owners, '), CONCAT("UPDATE ', @name, '.`', tab, '` SET ', before_freezing, ' WHERE ', id, ' = ", QUOTE(', id,
+        '), ', QUOTE(CONCAT(' AND ', frozen)), ') FROM `', tab, '` AS restored WHERE ', absent, ' AND NOT (', frozen, ') AND ', selected);
+      EXECUTE IMMEDIATE CONCAT('UPDATE `', tab, '` SET ', assignments, ' WHERE ', id,
+        ' IN (SELECT findings.id FROM findings WHERE outcome = "frozen" AND kind = ', QUOTE(kind), ')');
+    END //
+
+    DELIMITER ;
   schema-versions.sh: |
     #!/bin/bash
     # Prints each database with tables, a tab, and a checksum of its Alembic revisions, columns, indexes and constraints. The revisions
@@ -4121,6 +4839,11 @@ data:
       sleep 1
     done
     bash "${0%/*}/$script" "$folder" "$socket"
+  skyline-safeguard.sql: |
+    -- Tables: revoked_token
+
+    -- Sessions that were logged out since.
+    CALL copy('revoked_token', 'uuid NOT IN (SELECT uuid FROM revoked_token)');
   wait-for-database.sh: |
     #!/bin/bash
     # Waits until MariaDB accepts a connection. Where NetworkPolicies are enforced, a new pod's connections are refused until the
@@ -4159,10 +4882,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-f9e8776839cb
+  name: backup-direct-restore-programs-aaeada14504b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-b25ace9a3c46
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-c207ea4ef67e
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4193,6 +4916,52 @@ data:
         ON CONCAT(live.table_schema, '$suffix') = restored.table_schema AND live.table_name = restored.table_name
       WHERE restored.table_schema REGEXP '$suffix$' AND id.extra LIKE '%auto_increment%'")
     sql <<<"$statements"
+  apply-safeguards.sh: |
+    #!/bin/bash
+    # Runs a service's SQL in the staging database with its backup, and adds what it has kept or frozen to genestack.findings.
+    #
+    #   apply-safeguards.sh DATABASE STAGING RESTORE OPTION...      OPTION: of MariaDB's clients, to reach the server
+    #
+    # DATABASE-prepare.sql lets the backup take effect. In DATABASE-safeguard.sql, current facts that protect data or access win over
+    # the backup, and rows without a current row are frozen; AS_IS=true skips it. Both read the current tables as DATABASE.TABLE.
+    set -euo pipefail
+    source "${0%/*}/restore-common.sh"
+    name=$1 staging=$2 restore=$3 server=("${@:4}")
+    sql() { mariadb "${server[@]}" --batch --skip-column-names <<<"$1"; }
+
+    script=$(safeguards_of "$name")
+    [ -n "$script" ] || exit 0
+    readarray -t tables < <(tables_of "$script")
+    record="INSERT genestack.findings (restore, db, outcome, kind, id, name, owners, remedy) SELECT '$restore', '$name'"
+
+    # The backup was taken during the service's first migration.
+    found=$(tables_in "$staging" "${tables[@]}")
+    if [ "$(wc --words <<<"$found")" != ${#tables[@]} ]; then
+      sql "$record, 'unverified', 'database', '$name', 'incomplete in the backup', NULL, NULL"
+      exit
+    fi
+
+    # If one current table is lost, all are read as empty ones: the others alone would give wrong answers.
+    live=$name
+    # shellcheck disable=SC2016
+    if ! error=$(sql "$(printf 'DO (SELECT 1 FROM `'"$name"'`.`%s` LIMIT 1);' "${tables[@]}")" 2>&1); then
+      # Missing or corrupt. https://mariadb.com/kb/en/mariadb-error-code-reference/
+      [[ $error =~ ERROR\ (1033|1034|1049|1146|1712|1812|1814|1877|1932)\  ]] || { echo "$error" >&2 && exit 1; }
+      live=$name@oldempty
+      sql "CREATE DATABASE \`$live\`"
+      for table in "${tables[@]}"; do sql "CREATE TABLE \`$live\`.\`$table\` LIKE \`$staging\`.\`$table\`"; done
+    fi
+
+    mariadb "${server[@]}" --default-character-set=utf8mb4 "$staging" <<SQL
+    SET @name = '$name', @live = '$live';
+    $(<"${0%/*}/safeguard-procedures.sql")
+    ${script// $name./ \`$live\`.}
+
+    DELETE FROM findings WHERE @live <> @name AND outcome = 'revived';
+    INSERT findings (outcome, kind, id, name) SELECT 'unverified', 'database', @name, 'its current tables are lost' FROM DUAL WHERE @live <> @name;
+    $record, findings.* FROM findings;
+    SQL
+    [ "$live" = "$name" ] || sql "DROP DATABASE \`$live\`"
   backup_crypto.py: |
     """Encrypts the files of a backup with GnuPG, and authenticates its manifest and log. All keys derive from BACKUP_KEY.
 
@@ -5414,8 +6183,8 @@ data:
         1'
     }
     mariadb "${server[@]}" --force < <(log) 2>"$folder/errors" || [ $? = 1 ]
-    # Statements fail on what a dump excludes: accounts, the record of restores, and staging databases that a restore drops.
-    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1008 .*$staging_suffix')"
+    # Statements fail on what a dump excludes: accounts, the records of restores, and staging databases that a restore drops.
+    excluded="^ERROR ((1133|1141|1396) |1146 .*'genestack\.|1032 .*'findings'|1008 .*$staging_suffix')"
     if grep '^ERROR ' "$folder/errors" | grep --invert-match --extended-regexp "$excluded"; then exit 1; fi
     bash "${0%/*}/dump-databases.sh" "$folder" "${server[@]}"
   restore-common.sh: |
@@ -5434,6 +6203,21 @@ data:
       local pending
       pending=$(sql "SELECT name FROM genestack.pending_restore" 2>/dev/null) || true
       sql "SELECT name FROM genestack.restores WHERE name <> '$pending'" 2>/dev/null || true
+    }
+
+    # Prints the SQL that apply-safeguards.sh runs for a database. Most have only one of the files, or none.
+    safeguards_of() {
+      local file files=("${0%/*}/$1-prepare.sql")
+      [ "${AS_IS:-}" = true ] || files+=("${0%/*}/$1-safeguard.sql")
+      for file in "${files[@]}"; do [ ! -e "$file" ] || cat "$file"; done
+    }
+
+    # Lists the tables that such SQL uses, which it names in lines that begin with "-- Tables: ".
+    tables_of() { sed --quiet 's/^-- Tables: //p' <<<"$1" | tr ' ' '\n' | sort --unique; }
+
+    # tables_in DATABASE TABLE... lists those of the tables that exist, with the caller's `sql`.
+    tables_in() {
+      sql "SELECT table_name FROM information_schema.tables WHERE table_schema = '$1' AND table_name IN ($(printf "'%s'," "${@:2}")NULL)"
     }
   restore-databases.sh: |
     #!/bin/bash
@@ -5463,7 +6247,11 @@ data:
     drop "$staging_suffix"
 
     sql "CREATE DATABASE IF NOT EXISTS genestack;
-      CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB"
+      CREATE TABLE IF NOT EXISTS genestack.restores (name VARCHAR(255) PRIMARY KEY, ended DATETIME NOT NULL) ENGINE=InnoDB;
+      CREATE TABLE IF NOT EXISTS genestack.findings (
+        number SERIAL PRIMARY KEY, restore VARCHAR(255) NOT NULL, db VARCHAR(64) NOT NULL,
+        outcome VARCHAR(16), kind VARCHAR(64), id VARCHAR(255), name TEXT, owners MEDIUMTEXT, remedy MEDIUMTEXT
+      ) ENGINE=InnoDB CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"
     # An earlier attempt may have swapped the tables and failed afterwards.
     ended=$(sql "SELECT ended FROM genestack.restores WHERE name = '$restore'")
     if [ -n "$ended" ]; then
@@ -5523,30 +6311,44 @@ data:
     }
     end_other_sessions
 
-    # Some services act on outdated rows by themselves. A safeguard may read the current tables, whose loss must not stop a restore.
-    for new in $filled; do
-      safeguard=${0%/*}/${new%"$restored"}-safeguard.sql
-      [ ! -e "$safeguard" ] || mariadb "${server[@]}" "$new" <"$safeguard" ||
-        echo "${safeguard##*/} was not applied; see docs/recover/restore.md#effects-on-running-resources" >&2
+    # Of attempts that failed before their swap.
+    sql "DELETE FROM genestack.findings WHERE restore NOT IN (SELECT name FROM genestack.restores)"
+    names=NULL
+    # Keystone's come last, because a password that changes between them and the swap is lost.
+    for new in $(grep --invert-match ^keystone@ <<<"$filled") $(grep ^keystone@ <<<"$filled"); do
+      names+=",'${new%"$restored"}'"
+      bash "${0%/*}/apply-safeguards.sh" "${new%"$restored"}" "$new" "$restore" "${server[@]}" || {
+        echo "The safeguards for ${new%"$restored"} failed, so no data was replaced." >&2
+        echo "  fix: restore again, or without safeguards: genestack restore --as-is" >&2
+        exit 1
+      }
     done
+
+    # What was frozen at the time of the backup is frozen again if the backup is taken as it is. Names begin with the backup's time.
+    in_backup=FALSE
+    [ "${AS_IS:-}" != true ] || in_backup="outcome = 'frozen' AND restore IN (
+      SELECT name FROM genestack.restores WHERE DATE_FORMAT(ended, '%Y%m%dT%H%i%sZ') <= '$restore')"
 
     end_other_sessions
     sql "SET lock_wait_timeout = 60; RENAME TABLE $(paste --serial --delimiters=, <<<"$all");
-      INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP())"
+      INSERT INTO genestack.restores VALUES ('$restore', UTC_TIMESTAMP());
+      DELETE FROM genestack.findings WHERE db IN ($names) AND restore <> '$restore' AND NOT ($in_backup)"
     drop "$restored"
     drop "$replaced"
+    sql "SELECT CONCAT(outcome, ': ', kind, ': ', COUNT(*)) FROM genestack.findings WHERE restore = '$restore' GROUP BY outcome, kind"
     echo "$restore: done"
   restore_points.py: |
     """Saves and restores backups: all databases of the cloud, and the keys that decrypt their data. See docs/operate/backups.md.
 
     Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.sh has written to FOLDER
-           restore_points.py before FOLDER [RESTORE]    the same, before schema migrations or a restore
+           restore_points.py before FOLDER [RESTORE [SERVICE...]]    the same, before schema migrations or a restore
            restore_points.py follow FOLDER              uploads what follow-databases.sh writes to FOLDER, until it is stopped
            restore_points.py list
            restore_points.py fetch POINT FOLDER [SERVICE...]    POINT: a name, a time within a log, or `latest`
                                                                 SERVICE: whose databases to restore, by default all
            restore_points.py reach SERVER...            fails unless memcached accepts a connection at each HOST:PORT
            restore_points.py finish FOLDER SERVER...    restores the fetched keys, and flushes memcached at each HOST:PORT
+           restore_points.py flush SERVER...            only flushes them
     """
 
     import errno
@@ -5586,10 +6388,12 @@ data:
             backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
 
 
-    def before(folder: str, restore: str = "") -> None:
+    def before(folder: str, restore: str = "", *services: str) -> None:
         work = pathlib.Path(folder)
         is_next = restore and restore not in (work / "restores").read_text().splitlines()
-        backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}" if is_next else "before an update")
+        # `genestack restore --undo` reads the services from the reason.
+        scope = f" ({', '.join(services)})" if services else ""
+        backup_save.save(work, f"{backup_manifest.BEFORE_RESTORE} of {restore}{scope}" if is_next else "before an update")
         backup_releases.write(work, backup_releases.until_restored() if is_next else backup_store.configuration()["releases"])
 
 
@@ -5616,14 +6420,14 @@ data:
         releases = backup_store.configuration()["releases"]
         if backup_releases.read() != releases:
             backup_releases.write(pathlib.Path(folder), releases)
+        flush(*servers)
+
+
+    def flush(*servers: str) -> None:
         for server in servers:
-            flush_cache(server)
-
-
-    def flush_cache(server: str) -> None:
-        with backup_retry.memcached(server) as connection:
-            connection.sendall(b"flush_all\r\n")
-            print(f"{server}: {connection.recv(64).decode().strip()}")
+            with backup_retry.memcached(server) as connection:
+                connection.sendall(b"flush_all\r\n")
+                print(f"{server}: {connection.recv(64).decode().strip()}")
 
 
     def main(action: str, *arguments: str) -> None:
@@ -5635,6 +6439,7 @@ data:
             "fetch": backup_fetch.fetch,
             "reach": reach,
             "finish": finish,
+            "flush": flush,
         }
         try:
             actions[action](*arguments)
@@ -5647,6 +6452,113 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  safeguard-procedures.sql: |
+    -- What the safeguards of the services share. apply-safeguards.sh creates it in each staging database, and sets @name to the name
+    -- of the service's database and @live to the one with its current tables. Arguments other than `kind` are SQL. In them, the row
+    -- of the backup is `restored`, and the current one `live`.
+    SET SESSION group_concat_max_len = 16777216, sql_mode = 'STRICT_TRANS_TABLES';
+
+    CREATE TEMPORARY TABLE findings (
+      outcome ENUM('kept', 'frozen', 'revived', 'reopened', 'unverified') NOT NULL,
+      kind VARCHAR(64) NOT NULL,
+      id VARCHAR(255) NOT NULL,
+      name TEXT,
+      -- IDs of its project, user or other owners, separated by spaces. `genestack unfreeze` selects by them too.
+      owners MEDIUMTEXT,
+      -- The statement that unfreezes it.
+      remedy MEDIUMTEXT,
+      PRIMARY KEY (outcome, kind, id)
+    ) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+    -- What an earlier restore has frozen.
+    CREATE TEMPORARY TABLE earlier LIKE findings;
+    INSERT IGNORE earlier SELECT outcome, kind, id, name, owners, remedy FROM genestack.findings
+    WHERE db = @name AND outcome = 'frozen' AND restore IN (SELECT name FROM genestack.restores);
+
+    DELIMITER //
+
+    -- Columns of a table in the backup, but only those that the current release has too.
+    CREATE PROCEDURE common_columns(tab TEXT, OUT list TEXT)
+    BEGIN
+      SELECT GROUP_CONCAT('`', column_name, '`') INTO list FROM information_schema.columns
+      WHERE table_schema = DATABASE() AND table_name = tab
+        AND column_name IN (SELECT column_name FROM information_schema.columns WHERE table_schema = @live AND table_name = tab);
+    END //
+
+    -- The condition that no current row has the same values in these columns.
+    CREATE PROCEDURE absence(tab TEXT, matching TEXT, OUT test TEXT)
+    SET test = CONCAT('NOT EXISTS (SELECT * FROM `', @live, '`.`', tab, '` AS live WHERE ',
+      REPLACE(REGEXP_REPLACE(matching, '\\w+', 'live.\\0 <=> restored.\\0'), ',', ' AND'), ')') //
+
+    -- Gives rows the current values of some columns. They are listed as kept, unless `kind` is NULL.
+    CREATE PROCEDURE keep(kind TEXT, tab TEXT, id TEXT, name TEXT, kept TEXT)
+    BEGIN
+      DECLARE pairs TEXT DEFAULT CONCAT('`', tab, '` AS restored JOIN `', @live, '`.`', tab, '` AS live USING (', id, ')');
+      DECLARE differ TEXT DEFAULT CONCAT(' WHERE ',
+        REPLACE(REGEXP_REPLACE(kept, '\\w+', 'NOT BINARY restored.\\0 <=> BINARY live.\\0'), ',', ' OR'));
+      IF kind IS NOT NULL THEN
+        EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings (outcome, kind, id, name) SELECT "kept", ', QUOTE(kind), ', restored.', id,
+          ', ', name, ' FROM ', pairs, differ);
+      END IF;
+      EXECUTE IMMEDIATE CONCAT('UPDATE ', pairs, ' SET ', REGEXP_REPLACE(kept, '\\w+', 'restored.\\0 = live.\\0'), differ);
+    END //
+
+    -- Adds current rows. Those that the backup has, and those whose parent it lacks, are skipped.
+    CREATE PROCEDURE copy(tab TEXT, selected TEXT)
+    BEGIN
+      DECLARE list TEXT;
+      CALL common_columns(tab, list);
+      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE `', tab, '` (', list, ') SELECT ', list, ' FROM `', @live, '`.`', tab, '` AS live WHERE ',
+        selected);
+    END //
+
+    -- Replaces the rows that meet a condition with the current ones that meet it.
+    CREATE PROCEDURE mirror(tab TEXT, selected TEXT)
+    BEGIN
+      EXECUTE IMMEDIATE CONCAT('DELETE FROM `', tab, '` WHERE ', selected);
+      CALL copy(tab, selected);
+    END //
+
+    -- Lists rows that no current row matches, and leaves them as they are.
+    CREATE PROCEDURE report(outcome TEXT, kind TEXT, tab TEXT, matching TEXT, id TEXT, name TEXT, selected TEXT)
+    BEGIN
+      DECLARE absent TEXT;
+      CALL absence(tab, matching, absent);
+      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings (outcome, kind, id, name) SELECT ', QUOTE(outcome), ', ', QUOTE(kind), ', ', id,
+        ', ', name, ' FROM `', tab, '` AS restored WHERE ', absent, ' AND ', selected);
+    END //
+
+    -- Freezes rows that grant access and that no current row matches: they are removed, and unfreezing inserts them.
+    CREATE PROCEDURE withhold(kind TEXT, tab TEXT, matching TEXT, name TEXT, owners TEXT, selected TEXT)
+    BEGIN
+      DECLARE list, absent, source TEXT;
+      CALL common_columns(tab, list);
+      CALL absence(tab, matching, absent);
+      SET source = CONCAT(' FROM `', tab, '` AS restored WHERE ', absent, ' AND ', selected);
+      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT "frozen", ', QUOTE(kind), ', CONCAT_WS(":", ', matching, '), ', name,
+        ', CONCAT_WS(" ", ', owners, '), CONCAT(', QUOTE(CONCAT('INSERT IGNORE ', @name, '.`', tab, '` (', list, ') VALUES (')),
+        ', CONCAT_WS(",", ', REGEXP_REPLACE(list, '`\\w+`', 'QUOTE(\\0)'), '), ")")', source);
+      EXECUTE IMMEDIATE CONCAT('DELETE restored', source);
+    END //
+
+    -- Freezes rows that have no current row, by assignments such as "a = 1, b = 2". Rows that an earlier restore has frozen have
+    -- one, but are no more verified than they were then.
+    CREATE PROCEDURE freeze(kind TEXT, tab TEXT, id TEXT, name TEXT, owners TEXT, assignments TEXT, selected TEXT)
+    BEGIN
+      DECLARE frozen TEXT DEFAULT REPLACE(REPLACE(assignments, ' = ', ' <=> '), ', ', ' AND ');
+      DECLARE before_freezing TEXT DEFAULT REGEXP_REPLACE(assignments, '(\\w+) = [^,]+', '", "\\1 = ", QUOTE(\\1), "');
+      DECLARE absent TEXT;
+      CALL absence(tab, id, absent);
+      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT * FROM earlier WHERE kind = ', QUOTE(kind),
+        ' AND id IN (SELECT ', id, ' FROM `', tab, '`) AND id IN (SELECT ', id, ' FROM `', @live, '`.`', tab, '` WHERE ', frozen, ')');
+      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT "frozen", ', QUOTE(kind), ', ', id, ', ', name,
+        ', CONCAT_WS(" ", ', owners, '), CONCAT("UPDATE ', @name, '.`', tab, '` SET ', before_freezing, ' WHERE ', id, ' = ", QUOTE(', id,
+        '), ', QUOTE(CONCAT(' AND ', frozen)), ') FROM `', tab, '` AS restored WHERE ', absent, ' AND NOT (', frozen, ') AND ', selected);
+      EXECUTE IMMEDIATE CONCAT('UPDATE `', tab, '` SET ', assignments, ' WHERE ', id,
+        ' IN (SELECT findings.id FROM findings WHERE outcome = "frozen" AND kind = ', QUOTE(kind), ')');
+    END //
+
+    DELIMITER ;
   schema-versions.sh: |
     #!/bin/bash
     # Prints each database with tables, a tab, and a checksum of its Alembic revisions, columns, indexes and constraints. The revisions
@@ -5763,7 +6675,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-b25ace9a3c46
+  name: backup-drill-programs-c207ea4ef67e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-2d5a745700af

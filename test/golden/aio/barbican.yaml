@@ -244,7 +244,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-api-programs-7ef8888afd6d
+                  name: barbican-api-programs-1e6f51a7e5f7
         - emptyDir: {}
           name: state
 ---
@@ -1129,7 +1129,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-7ef8888afd6d
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-1e6f51a7e5f7
 apiVersion: v1
 data:
   advisories.py: |
@@ -1545,7 +1545,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-api-programs-7ef8888afd6d
+  name: barbican-api-programs-1e6f51a7e5f7
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-conf-0265484ba0ad

@@ -353,7 +353,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-api-programs-7ef8888afd6d
+                  name: cinder-api-programs-1e6f51a7e5f7
         - emptyDir: {}
           name: state
 ---
@@ -1854,6 +1854,245 @@ spec:
         - emptyDir: {}
           name: state
 ---
+# kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-default-quotas-e8d839aff1f0
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    pulumi.com/replaceUnready: "true"
+  labels:
+    app.kubernetes.io/component: default-quotas
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-default-quotas-e8d839aff1f0
+  namespace: openstack
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      annotations:
+        genestack.io/options: e3b0c44298fc
+        genestack.io/secret-cinder-database: [unknown]
+        genestack.io/secret-cinder-keystone: [unknown]
+        genestack.io/secret-cinder-queue: [unknown]
+      labels:
+        app.kubernetes.io/component: default-quotas
+        app.kubernetes.io/instance: cinder
+        app.kubernetes.io/managed-by: pulumi
+        app.kubernetes.io/name: cinder
+        app.kubernetes.io/part-of: genestack
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /var/lib/openstack/bin/python
+            - /programs/default_quotas.py
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+          image: genestack.local/openstack:2026.1
+          imagePullPolicy: IfNotPresent
+          name: default-quotas
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - bash
+            - -c
+            - |
+              deadline=$1
+              shift
+              for target; do
+                until
+                  for server in ${target//,/ }; do
+                    error=$(timeout 3 bash -c ": </dev/tcp/${server%:*}/${server##*:}" 2>&1) && break
+                  done
+                do
+                  if ((SECONDS >= deadline)); then
+                    error=${error%%$'\n'*} error=${error##*: }
+                    echo "Cannot connect to $target after $deadline s: ${error:-timed out}." >&2
+                    echo "Its pods are not ready, or a NetworkPolicy blocks the connection." >&2
+                    exit 1
+                  fi
+                  sleep 1
+                done
+              done
+            - await-connections
+            - "120"
+            - database.openstack.svc:3306
+          env:
+            - name: DATABASE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-database
+            - name: OS_DATABASE__CONNECTION
+              value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder?charset=utf8mb4
+            - name: QUEUE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-queue
+            - name: OS_DEFAULT__TRANSPORT_URL
+              value: rabbit://cinder:$(QUEUE_PASSWORD)@queue.openstack.svc:5672/cinder
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_BARBICAN_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+            - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-keystone
+          image: genestack.local/openstack:2026.1
+          imagePullPolicy: IfNotPresent
+          name: await-connections
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder
+              name: config
+              readOnly: true
+            - mountPath: /programs
+              name: programs
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 42424
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: cinder
+      terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 60
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 60
+      volumes:
+        - emptyDir: {}
+          name: tmp
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: cinder-job-config
+              - configMap:
+                  name: cinder-files-shares-17133cd00888
+        - name: programs
+          projected:
+            sources:
+              - configMap:
+                  name: cinder-default-quotas-programs-977eb148ea07
+        - emptyDir: {}
+          name: state
+---
 # kubernetes:batch/v1:Job cinder-chart/Job/openstack/cinder-online-migrations-c0bc5b5c0cb4
 apiVersion: batch/v1
 kind: Job
@@ -2733,7 +2972,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-7ef8888afd6d
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-1e6f51a7e5f7
 apiVersion: v1
 data:
   advisories.py: |
@@ -3149,7 +3388,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-api-programs-7ef8888afd6d
+  name: cinder-api-programs-1e6f51a7e5f7
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-backup-programs-9d91c5aa9dd4
@@ -3516,6 +3755,75 @@ metadata:
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
   name: cinder-connected-py-3b29902a4fbc
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-default-quotas-programs-977eb148ea07
+apiVersion: v1
+data:
+  cinder_database.py: |
+    """Cinder's own way to its database, for Jobs that run before its API does."""
+
+    from cinder import context, objects
+    from cinder.common import config  # noqa: F401
+    from oslo_config import cfg
+
+
+    def connect() -> context.RequestContext:
+        """An administrator, by the options that /etc/cinder/cinder.conf and the environment have; `config` registers them."""
+        objects.register_all()
+        cfg.CONF([], project="cinder")
+        return context.get_admin_context()
+  default_quotas.py: |
+    """Keeps Cinder's default quotas equal to its options.
+
+    Cinder's migrations copy these options into the quota class `default`, which then takes precedence over them. Without this
+    script, neither a later change of an option nor its removal would have any effect. A limit that was set through the API stays.
+    """
+
+    import os
+
+    import cinder_database
+    import sqlalchemy
+    from cinder import quota
+
+    OPTIONS = {
+        "volumes": "quota_volumes",
+        "snapshots": "quota_snapshots",
+        "gigabytes": "quota_gigabytes",
+        "backups": "quota_backups",
+        "backup_gigabytes": "quota_backup_gigabytes",
+        "groups": "quota_groups",
+        "per_volume_gigabytes": "per_volume_size_limit",
+    }
+
+    # The API sets updated_at, and this statement does not.
+    UPDATE = sqlalchemy.text(
+        "UPDATE quota_classes SET hard_limit = :limit "
+        "WHERE class_name = 'default' AND resource = :resource AND updated_at IS NULL AND deleted = 0"
+    )
+
+
+    def main() -> None:
+        cinder_database.connect()
+        with sqlalchemy.create_engine(os.environ["OS_DATABASE__CONNECTION"]).begin() as database:
+            for resource, option in OPTIONS.items():
+                limit = quota.CONF[option]
+                follows = database.execute(UPDATE, {"resource": resource, "limit": limit}).rowcount > 0
+                print(f"default quota {resource}: {limit if follows else 'kept, because it was set through the API'}")
+
+
+    if __name__ == "__main__":
+        main()
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: cinder
+    app.kubernetes.io/part-of: genestack
+  name: cinder-default-quotas-programs-977eb148ea07
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-files-shares-17133cd00888
@@ -4762,13 +5070,14 @@ metadata:
   name: cinder-jobs
   namespace: openstack
 spec:
-  minAvailable: 5
+  minAvailable: 6
   selector:
     matchExpressions:
       - key: app.kubernetes.io/component
         operator: In
         values:
           - db-sync
+          - default-quotas
           - online-migrations
           - register
           - upgrade-check

@@ -260,7 +260,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-programs-6ba6e6246da4
+                  name: glance-api-programs-72815787a38c
 ---
 # kubernetes:autoscaling/v2:HorizontalPodAutoscaler glance-chart/HorizontalPodAutoscaler/openstack/glance-api
 apiVersion: autoscaling/v2
@@ -1647,7 +1647,7 @@ metadata:
   name: glance-api-conf-dd1bfd740f6d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-6ba6e6246da4
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-72815787a38c
 apiVersion: v1
 data:
   advisories.py: |
@@ -2038,7 +2038,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-api-programs-6ba6e6246da4
+  name: glance-api-programs-72815787a38c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-db-sh-cff34fe6313a

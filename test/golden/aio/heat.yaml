@@ -246,7 +246,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-api-programs-7ef8888afd6d
+                  name: heat-api-programs-1e6f51a7e5f7
         - emptyDir: {}
           name: state
 ---
@@ -501,7 +501,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-cfn-programs-ed2f9519411a
+                  name: heat-cfn-programs-ebcb1d38ec02
         - emptyDir: {}
           name: state
 ---
@@ -2072,7 +2072,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-7ef8888afd6d
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-1e6f51a7e5f7
 apiVersion: v1
 data:
   advisories.py: |
@@ -2488,10 +2488,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-api-programs-7ef8888afd6d
+  name: heat-api-programs-1e6f51a7e5f7
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-ed2f9519411a
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-ebcb1d38ec02
 apiVersion: v1
 data:
   advisories.py: |
@@ -2944,7 +2944,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-cfn-programs-ed2f9519411a
+  name: heat-cfn-programs-ebcb1d38ec02
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-8d761e48e913

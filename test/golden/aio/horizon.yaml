@@ -307,7 +307,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-dashboard-programs-4a126962ccbd
+                  name: horizon-dashboard-programs-7b2cb36155fd
         - emptyDir: {}
           name: state
         - emptyDir:
@@ -374,7 +374,7 @@ metadata:
   name: horizon-barbican-policy-yaml-9427d81068b2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-4a126962ccbd
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-7b2cb36155fd
 apiVersion: v1
 data:
   advisories.py: |
@@ -1008,7 +1008,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-dashboard-programs-4a126962ccbd
+  name: horizon-dashboard-programs-7b2cb36155fd
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-heat-policy-yaml-7f8da5524c4f

@@ -247,7 +247,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-api-programs-6d1118ea80cc
+                  name: keystone-api-programs-ac964655a226
         - emptyDir: {}
           name: state
 ---
@@ -1881,7 +1881,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-6d1118ea80cc
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-ac964655a226
 apiVersion: v1
 data:
   advisories.py: |
@@ -2403,7 +2403,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-api-programs-6d1118ea80cc
+  name: keystone-api-programs-ac964655a226
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-programs-5141ca2708f5

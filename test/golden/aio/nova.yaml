@@ -489,7 +489,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-4ad57a97114d
+                  name: nova-compute-programs-eae8f72c59dc
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -1124,7 +1124,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-4024ce40cc4d
+                  name: nova-api-programs-c01b46a098c2
         - emptyDir: {}
           name: state
 ---
@@ -1411,7 +1411,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-metadata-programs-2f8311aebb88
+                  name: nova-metadata-programs-c70f89eb674b
         - emptyDir: {}
           name: state
 ---
@@ -5126,7 +5126,7 @@ metadata:
   name: nova-api-conf-ce5838ed5f2c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-4024ce40cc4d
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-c01b46a098c2
 apiVersion: v1
 data:
   advisories.py: |
@@ -5617,7 +5617,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-4024ce40cc4d
+  name: nova-api-programs-c01b46a098c2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a
@@ -5714,7 +5714,7 @@ metadata:
   name: nova-compute-conf-1002300cf124
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-4ad57a97114d
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-eae8f72c59dc
 apiVersion: v1
 data:
   advisories.py: |
@@ -5748,6 +5748,106 @@ data:
     def load() -> None:
         for path in sorted(Path(__file__).parent.glob("ossa_*.py")):
             importlib.import_module(path.stem)
+  allocation_ratios.py: |
+    """Takes an allocation ratio back once the option that set it is removed.
+
+    Nova writes `cpu_allocation_ratio` and its siblings to Placement and to the node's record in its own database, and keeps both
+    values when the option is gone. Only options change the record, so a ratio in Placement that differs from it was set through
+    Placement's API, and stays. https://docs.openstack.org/nova/latest/admin/scheduling.html#allocation-ratios
+    """
+
+    import json
+    import math
+    import os
+    import pathlib
+    from typing import Any, NamedTuple
+
+    OPTIONS = {"VCPU": "cpu_allocation_ratio", "MEMORY_MB": "ram_allocation_ratio", "DISK_GB": "disk_allocation_ratio"}
+
+    # The ratios that options currently override, by resource class. Without this file, a removal returns to the initial ratio.
+    OVERRIDDEN = pathlib.Path("/var/lib/nova/overridden_ratios.json")
+
+
+    class Ratio(NamedTuple):
+        record: float
+        placement: float
+
+
+    def is_same(one: float, other: float) -> bool:
+        """Both databases keep six digits."""
+        return math.isclose(one, other, rel_tol=1e-5)
+
+
+    def replaced(current: Ratio, new: Ratio) -> Ratio:
+        return new if is_same(current.placement, current.record) else Ratio(new.record, current.placement)
+
+
+    def without_option(current: Ratio, overridden: Ratio | None, initial: float, default: float) -> Ratio:
+        """`initial` is the value of the option `initial_*_allocation_ratio`, and `default` is Nova's default for that option."""
+        ratio = replaced(current, overridden) if overridden else current
+        if is_same(ratio.record, initial) or is_same(ratio.record, default):
+            return ratio
+        # An option that is no longer set wrote it: an earlier initial ratio, or an override that the file does not have.
+        return replaced(ratio, Ratio(initial, initial))
+
+
+    def read_overridden() -> dict[str, Ratio]:
+        saved = json.loads(OVERRIDDEN.read_text()) if OVERRIDDEN.exists() else {}
+        return {resource_class: Ratio(**fields) for resource_class, fields in saved.items()}
+
+
+    def write_overridden(ratios: dict[str, Ratio]) -> None:
+        draft = OVERRIDDEN.with_suffix(".new")
+        with draft.open("w") as file:
+            json.dump({resource_class: ratio._asdict() for resource_class, ratio in ratios.items()}, file)
+            file.flush()
+            os.fsync(file.fileno())
+        draft.replace(OVERRIDDEN)
+
+
+    def revert(placement: Any, context: Any, node: Any) -> dict[str, Ratio]:
+        """Updates Placement, and `node` in memory. Returns the ratios that are still overridden."""
+        # Not at the top: nova_compute.py must apply eventlet's patches first.
+        from nova import conf, objects
+
+        # `node` already has the values of the options.
+        record = objects.ComputeNode.get_by_uuid(context, node.uuid)
+        tree = placement.get_provider_tree_and_ensure_root(context, node.uuid, name=node.hypervisor_hostname)
+        inventory = tree.data(node.uuid).inventory
+        defaults = {option.name: option.default for option in conf.compute.ALL_OPTS}
+        overridden = read_overridden()
+        for resource_class, option in OPTIONS.items():
+            # A new node has no inventory yet, and one with only dedicated CPUs has none of VCPU.
+            stock = inventory.get(resource_class, {})
+            current = Ratio(getattr(record, option), stock.get("allocation_ratio", getattr(record, option)))
+            if conf.CONF[option]:
+                overridden.setdefault(resource_class, current)
+                setattr(node, option, conf.CONF[option])
+                continue
+            initial = f"initial_{option}"
+            ratio = without_option(current, overridden.get(resource_class), conf.CONF[initial], defaults[initial])
+            setattr(node, option, ratio.record)
+            stock["allocation_ratio"] = ratio.placement
+        write_overridden(overridden)
+        tree.update_inventory(node.uuid, inventory)
+        placement.update_from_provider_tree(context, tree)
+        return {resource_class: ratio for resource_class, ratio in overridden.items() if conf.CONF[OPTIONS[resource_class]]}
+
+
+    def patch_resource_tracker() -> None:
+        """Reverts before the node's first report. If that fails, the next periodic report tries again."""
+        from nova.compute.resource_tracker import ResourceTracker
+
+        report = ResourceTracker._update
+
+        def revert_and_report(tracker: ResourceTracker, context: Any, node: Any, startup: bool = False) -> None:
+            still_overridden = revert(tracker.reportclient, context, node)
+            report(tracker, context, node, startup=startup)
+            # Only now are both databases up to date.
+            write_overridden(still_overridden)
+            ResourceTracker._update = report
+
+        ResourceTracker._update = revert_and_report
   connected.py: |
     """Tells whether the processes of this container are connected to a server, from what the kernel knows.
 
@@ -5823,6 +5923,48 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  image_cache.py: |
+    """Keeps Nova's image cache from deleting a file that backs a disk on this node.
+
+    Nova looks only at the instances that its database has on the node. After a restore, that leaves out orphans and moved instances.
+    """
+
+    import pathlib
+    import struct
+
+    # Magic, version, and the offset and length of the backing file's name: docs/interop/qcow2.rst in QEMU's source.
+    HEADER = struct.Struct(">4sIQI")
+    LONGEST_NAME = 1023
+
+
+    def backing_name(disk: pathlib.Path) -> str | None:
+        """Reads the header itself, because a raw disk is the guest's data, which qemu-img must not probe."""
+        try:
+            with disk.open("rb") as file:
+                magic, _, offset, length = HEADER.unpack(file.read(HEADER.size).ljust(HEADER.size))
+                if magic != b"QFI\xfb" or not 0 < offset < disk.stat().st_size:
+                    return None
+                file.seek(offset)
+                return file.read(min(length, LONGEST_NAME)).decode(errors="replace").rpartition("/")[2]
+        except (FileNotFoundError, IsADirectoryError):
+            return None
+
+
+    def patch_image_cache() -> None:
+        # Not at the top, because only the libvirt driver needs it.
+        from nova.virt.libvirt import imagecache
+
+        manager = imagecache.ImageCacheManager
+        remove = manager._remove_old_enough_file
+
+        def remove_unless_needed(self: object, base_file: str, *arguments: object, **keywords: object) -> None:
+            disks = pathlib.Path(imagecache.CONF.instances_path).glob("*/disk*")
+            if pathlib.Path(base_file).name in map(backing_name, disks):
+                imagecache.LOG.info("Keeping %s, which backs a disk on this node", base_file)
+            else:
+                remove(self, base_file, *arguments, **keywords)
+
+        manager._remove_old_enough_file = remove_unless_needed
   moved_lock.py: |
     """The lock that nova-safeguard.sql puts on an instance that Nova has on one node while it runs on another."""
 
@@ -5860,7 +6002,8 @@ data:
     """Runs nova-compute so that it does not resume an instance that may be running on another node.
 
     At startup, Nova starts what its database has on this node. After a restore, that instance may have moved, with the same disks in Ceph
-    or on a SAN. With this wrapper it goes to ERROR if libvirt does not have it, or if the restore has locked it.
+    or on a SAN. With this wrapper it goes to ERROR if libvirt does not have it, or if the restore has locked it as moved. So does a locked
+    instance whose records have a volume that its domain lacks: another instance may use that volume by now.
 
     Usage: nova_compute.py NOVA_COMPUTE ARGUMENT...
     """
@@ -5873,19 +6016,34 @@ data:
     import nova.cmd.compute
     import nova.virt.driver
     from advisories import load as load_advisory_wrappers
+    from allocation_ratios import patch_resource_tracker
+    from image_cache import patch_image_cache
     from moved_lock import has_moved
 
     load_driver = nova.virt.driver.load_compute_driver
 
 
+    def lacks_volumes(driver: Any, instance: Any, block_device_info: dict | None) -> bool:
+        volumes = nova.virt.driver.block_device_info_get_mapping(block_device_info)
+        definition = driver._host.get_guest(instance).get_xml_desc()
+        return any(volume.volume_id not in definition for volume in volumes)
+
+
     def load_guarded_driver(*arguments: Any) -> nova.virt.driver.ComputeDriver:
         driver = load_driver(*arguments)
         resume = driver.resume_state_on_host_boot
+        is_libvirt = type(driver).__name__ == "LibvirtDriver"
+        if is_libvirt:
+            patch_image_cache()
+            patch_resource_tracker()
 
         def resume_if_here(context: Any, instance: Any, *rest: Any) -> None:
             # A node that was lost before the evacuation still has the domain.
             if has_moved(instance.system_metadata.get("locked_reason")) or not driver.instance_exists(instance):
                 print(f"instance {instance.uuid} is not resumed, because it may run on another node", file=sys.stderr, flush=True)
+                raise LookupError(instance.uuid)
+            if is_libvirt and instance.locked and lacks_volumes(driver, instance, rest[-1]):
+                print(f"instance {instance.uuid} is not resumed, because libvirt has other volumes for it", file=sys.stderr, flush=True)
                 raise LookupError(instance.uuid)
             resume(context, instance, *rest)
 
@@ -5945,7 +6103,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-4ad57a97114d
+  name: nova-compute-programs-eae8f72c59dc
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-4c10fe8f70d0
@@ -6737,7 +6895,7 @@ metadata:
   name: nova-libvirt-programs-6ac2069b3adf
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-metadata-programs-2f8311aebb88
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-metadata-programs-c70f89eb674b
 apiVersion: v1
 data:
   advisories.py: |
@@ -7191,7 +7349,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-metadata-programs-2f8311aebb88
+  name: nova-metadata-programs-c70f89eb674b
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2

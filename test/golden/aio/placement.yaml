@@ -232,7 +232,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: placement-api-programs-7ef8888afd6d
+                  name: placement-api-programs-1e6f51a7e5f7
         - emptyDir: {}
           name: state
 ---
@@ -818,7 +818,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-7ef8888afd6d
+# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-1e6f51a7e5f7
 apiVersion: v1
 data:
   advisories.py: |
@@ -1234,7 +1234,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-api-programs-7ef8888afd6d
+  name: placement-api-programs-1e6f51a7e5f7
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-conf-52abd7734db4

@@ -307,7 +307,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-api-programs-caf8d4e60353
+                  name: skyline-api-programs-acafc0db89c2
         - emptyDir: {}
           name: state
 ---
@@ -904,7 +904,7 @@ spec:
               - configMap:
                   name: skyline-register-programs-4056f9690b1b
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-caf8d4e60353
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-acafc0db89c2
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1237,7 +1237,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-api-programs-caf8d4e60353
+  name: skyline-api-programs-acafc0db89c2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-job-config

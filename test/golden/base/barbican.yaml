@@ -265,7 +265,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: barbican-api-programs-1f8a040147df
+                  name: barbican-api-programs-e29357445476
         - emptyDir: {}
           name: state
 ---
@@ -1263,7 +1263,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-1f8a040147df
+# kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-api-programs-e29357445476
 apiVersion: v1
 data:
   advisories.py: |
@@ -1709,7 +1709,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: barbican
     app.kubernetes.io/part-of: genestack
-  name: barbican-api-programs-1f8a040147df
+  name: barbican-api-programs-e29357445476
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap barbican-chart/ConfigMap/openstack/barbican-conf-36170c78ac4f

@@ -275,7 +275,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-programs-b61825b26f4d
+                  name: glance-api-programs-7bcbde054023
 ---
 # kubernetes:autoscaling/v2:HorizontalPodAutoscaler glance-chart/HorizontalPodAutoscaler/openstack/glance-api
 apiVersion: autoscaling/v2
@@ -1812,7 +1812,7 @@ metadata:
   name: glance-api-conf-e6fa320c0c6d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-b61825b26f4d
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-7bcbde054023
 apiVersion: v1
 data:
   advisories.py: |
@@ -2233,7 +2233,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-api-programs-b61825b26f4d
+  name: glance-api-programs-7bcbde054023
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-db-sh-cff34fe6313a

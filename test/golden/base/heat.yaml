@@ -267,7 +267,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-api-programs-1f8a040147df
+                  name: heat-api-programs-e29357445476
         - emptyDir: {}
           name: state
 ---
@@ -543,7 +543,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-cfn-programs-579228b9c74c
+                  name: heat-cfn-programs-4508c323badb
         - emptyDir: {}
           name: state
 ---
@@ -2273,7 +2273,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-1f8a040147df
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-e29357445476
 apiVersion: v1
 data:
   advisories.py: |
@@ -2719,10 +2719,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-api-programs-1f8a040147df
+  name: heat-api-programs-e29357445476
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-579228b9c74c
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-4508c323badb
 apiVersion: v1
 data:
   advisories.py: |
@@ -3205,7 +3205,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-cfn-programs-579228b9c74c
+  name: heat-cfn-programs-4508c323badb
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-d6787e9d53b4

@@ -344,7 +344,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-dashboard-programs-44783911228a
+                  name: horizon-dashboard-programs-11ccfeb26d77
         - emptyDir: {}
           name: state
         - name: token-cache
@@ -418,7 +418,7 @@ metadata:
   name: horizon-barbican-policy-yaml-9427d81068b2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-44783911228a
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-11ccfeb26d77
 apiVersion: v1
 data:
   advisories.py: |
@@ -1082,7 +1082,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-dashboard-programs-44783911228a
+  name: horizon-dashboard-programs-11ccfeb26d77
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-heat-policy-yaml-7f8da5524c4f

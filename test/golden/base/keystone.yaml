@@ -279,7 +279,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-api-programs-2c1e77a0b39b
+                  name: keystone-api-programs-0a51fa0abcf8
         - emptyDir: {}
           name: state
         - name: token-cache
@@ -2176,7 +2176,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-2c1e77a0b39b
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-0a51fa0abcf8
 apiVersion: v1
 data:
   advisories.py: |
@@ -2728,7 +2728,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-api-programs-2c1e77a0b39b
+  name: keystone-api-programs-0a51fa0abcf8
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-programs-5141ca2708f5

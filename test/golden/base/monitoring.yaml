@@ -599,7 +599,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: exporters-openstack-exporter-py-4a4dbf4aa21c
+                  name: exporters-openstack-exporter-py-fbdcaf9ddc23
 ---
 # kubernetes:apps/v1:Deployment monitoring-exporters/Deployment/openstack/exporters-ovn
 apiVersion: apps/v1
@@ -808,7 +808,7 @@ metadata:
   name: exporters-my-cnf-0f88c1aaebea
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap monitoring-exporters/ConfigMap/openstack/exporters-openstack-exporter-py-4a4dbf4aa21c
+# kubernetes:core/v1:ConfigMap monitoring-exporters/ConfigMap/openstack/exporters-openstack-exporter-py-fbdcaf9ddc23
 apiVersion: v1
 data:
   openstack_exporter.py: |
@@ -901,7 +901,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: exporters
     app.kubernetes.io/part-of: genestack
-  name: exporters-openstack-exporter-py-4a4dbf4aa21c
+  name: exporters-openstack-exporter-py-fbdcaf9ddc23
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap monitoring-exporters/ConfigMap/openstack/exporters-ovn-exporter-py-f84107bd5a1f

@@ -492,7 +492,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-api-programs-d1437595b698
+                  name: neutron-api-programs-b77828ac1840
         - emptyDir: {}
           name: state
 ---
@@ -541,6 +541,8 @@ spec:
         - command:
             - sh
             - /programs/ovn-addresses.sh
+            - /var/lib/openstack/bin/python
+            - /programs/ovn_maintenance.py
             - /var/lib/openstack/bin/neutron-ovn-maintenance-worker
             - --config-file=/etc/neutron/neutron.conf
             - --config-file=/etc/neutron/ml2_conf.ini
@@ -724,7 +726,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: neutron-periodic-programs-a157ec1bdc2a
+                  name: neutron-maintenance-programs-b2fcd0caaf64
         - emptyDir: {}
           name: state
 ---
@@ -1974,7 +1976,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-d1437595b698
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-api-programs-b77828ac1840
 apiVersion: v1
 data:
   advisories.py: |
@@ -2531,7 +2533,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-api-programs-d1437595b698
+  name: neutron-api-programs-b77828ac1840
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-conf-9e5930fe9e2d
@@ -2767,6 +2769,169 @@ metadata:
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
   name: neutron-job-config
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-maintenance-programs-b2fcd0caaf64
+apiVersion: v1
+data:
+  connected.py: |
+    """Tells whether the processes of this container are connected to a server, from what the kernel knows.
+
+    A process that takes its work from a queue has no port to ask. Nothing is asked of it, nor of the server, when all is well.
+
+    Usage: connected.py ready HOST PORT   succeeds while there is a connection to the port
+           connected.py alive HOST PORT   fails while there is none although the server answers: a restart would help then,
+                                          and not while the server is away
+    """
+
+    import os
+    import socket
+    import sys
+
+    ESTABLISHED = "01"
+
+
+    def sockets_to(port):
+        """Inodes of the established connections to a port of any address, in this network namespace."""
+        for table in ("/proc/net/tcp", "/proc/net/tcp6"):
+            try:
+                with open(table) as lines:
+                    next(lines)
+                    for line in lines:
+                        _, _, remote, state, *_, inode = line.split()[:10]
+                        if state == ESTABLISHED and int(remote.split(":")[1], 16) == port:
+                            yield inode
+            except FileNotFoundError:
+                # A kernel without IPv6.
+                continue
+
+
+    def own_sockets():
+        """Inodes of the sockets of this container's processes, where it shares the node's processes or not."""
+        mine = group_of("self")
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            try:
+                if group_of(process) != mine:
+                    continue
+                for descriptor in os.listdir(f"/proc/{process}/fd"):
+                    target = os.readlink(f"/proc/{process}/fd/{descriptor}")
+                    if target.startswith("socket:["):
+                        yield target[len("socket:[") : -1]
+            except (FileNotFoundError, PermissionError, ProcessLookupError):
+                # It has ended meanwhile, or is another user's.
+                continue
+
+
+    def group_of(process):
+        with open(f"/proc/{process}/cgroup") as file:
+            return file.read()
+
+
+    def connected(port):
+        return not set(sockets_to(port)).isdisjoint(own_sockets())
+
+
+    def answers(host, port):
+        try:
+            socket.create_connection((host, port), timeout=5).close()
+            return True
+        except OSError:
+            return False
+
+
+    def main(question, host, port):
+        port = int(port)
+        if connected(port):
+            return
+        if question == "ready" or answers(host, port):
+            sys.exit(f"no connection to {host}:{port}")
+
+
+    if __name__ == "__main__":
+        main(*sys.argv[1:])
+  ovn-addresses.sh: |
+    #!/bin/sh
+    # Runs a program that speaks to OVN's databases:
+    #
+    #   ovn-addresses.sh COMMAND...
+    #
+    # OVN's servers are named in variables, ssl:ovn-nb-0.openstack.svc:6641,... The libraries of Open vSwitch do not find
+    # such names: Python's not at all (ovs/socket_util.py), that of C not without Kubernetes' search domains. Each name is
+    # that of a Service of one server, whose address stays, so that it is enough to look it up once.
+    set -eu
+
+    # ssl:NAME:PORT,... -> ssl:ADDRESS:PORT,...
+    addresses() {
+      result=
+      for server in $(echo "$1" | tr , ' '); do
+        name=${server#*:}
+        name=${name%:*}
+        address=$(getent ahosts "$name" | head -n 1 | cut -d ' ' -f 1)
+        if [ -z "$address" ]; then
+          echo "cannot resolve $name, a replica of an OVN database" >&2
+          return 1
+        fi
+        case $address in *:*) address="[$address]" ;; esac
+        result=$result,${server%%:*}:$address:${server##*:}
+      done
+      echo "${result#,}"
+    }
+
+    for variable in OVN_NB_DB OVN_SB_DB OS_OVN__OVN_NB_CONNECTION OS_OVN__OVN_SB_CONNECTION; do
+      eval "servers=\${$variable:-}"
+      [ -n "$servers" ] || continue
+      found=$(addresses "$servers")
+      export "$variable=$found"
+    done
+    exec "$@"
+  ovn_maintenance.py: |
+    """Makes Neutron's OVN maintenance worker apply the current DHCP options to existing subnets when it starts.
+
+    OVN stores the DNS servers, lease time and domain of each subnet. Neutron rewrites them only when the subnet changes, or when it
+    lacks one of the global DHCP options. A subnet would therefore keep the value of an option that was changed or removed.
+
+    Usage: ovn_maintenance.py NEUTRON-OVN-MAINTENANCE-WORKER OPTION...    until 2024.2, neutron_server.py imports it instead
+    """
+
+    import runpy
+    import sys
+    from typing import Any
+
+    import wrapt
+
+
+    # Not before eventlet has patched the standard library.
+    @wrapt.when_imported("neutron.plugins.ml2.drivers.ovn.mech_driver.ovsdb.maintenance")
+    def refresh_all_subnets(maintenance: Any) -> None:
+        @maintenance.has_lock_periodic(spacing=maintenance.ovn_const.MAINTENANCE_ONE_RUN_TASK_SPACING, run_immediately=True)
+        def refresh_dhcp_options(self: Any) -> None:
+            context = maintenance.n_context.get_admin_context()
+            client = self._ovn_client
+            for listed in client._plugin.get_subnets(context, {"enable_dhcp": [True]}, fields=["id"]):
+                try:
+                    # Read only now, because users may change or delete it while earlier ones are refreshed.
+                    subnet = client._plugin.get_subnet(context, listed["id"])
+                    client.update_subnet(context, subnet, client._plugin.get_network(context, subnet["network_id"]))
+                except Exception:
+                    maintenance.LOG.exception("Cannot refresh the DHCP options of subnet %s", listed["id"])
+            raise maintenance.periodics.NeverAgain
+
+        maintenance.DBInconsistenciesPeriodics.check_global_dhcp_opts = refresh_dhcp_options
+
+
+    if __name__ == "__main__":
+        del sys.argv[0]
+        runpy.run_path(sys.argv[0], run_name="__main__")
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: neutron
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: neutron
+    app.kubernetes.io/part-of: genestack
+  name: neutron-maintenance-programs-b2fcd0caaf64
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ml2-conf-ini-51e0546f8d09

@@ -231,7 +231,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ovn-controller-programs-743803e726cd
+                  name: ovn-controller-programs-0e42db5877bb
         - emptyDir: {}
           name: run
   updateStrategy:
@@ -1535,7 +1535,7 @@ metadata:
   name: ovn-addresses-sh-bda12776290f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-743803e726cd
+# kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-controller-programs-0e42db5877bb
 apiVersion: v1
 data:
   node-address.sh: |
@@ -1631,10 +1631,13 @@ data:
     identify ovn-encap-type "$tunnel"
     identify ovn-encap-ip "$endpoint"
     identify ovn-bridge-datapath-type "$datapath"
+    # openvswitch-datapath.sh sets it for the userspace datapath.
+    [ "$datapath" = netdev ] || vsctl remove Open_vSwitch . other_config userspace-tso-enable
     # A controller that starts leaves the flows of the one before for this many milliseconds, while it learns its own.
     identify ovn-ofctrl-wait-before-clear 8000
 
     sh "${0%/*}/ovn-uplinks.sh" "$datapath" "$NODE_IP $endpoint" "$@"
+    sh "${0%/*}/ovn-former-networks.sh" "$NODE_IP $endpoint" "$@"
 
     # Behind a VLAN all nodes route with the address of the same router: switches are to see one of each node's own.
     mac() { echo "$NODE_NAME $1" | md5sum | sed 's/\(..\)\(..\)\(..\)\(..\)\(..\).*/0e:\1:\2:\3:\4:\5/'; }
@@ -1678,6 +1681,65 @@ data:
       is_rolling_upgrade "$(release "$northd")" "$(release "$(ovn-controller --version)")" || pinned=true
     fi
     identify ovn-match-northd-version $pinned
+  ovn-former-networks.sh: |
+    #!/bin/sh
+    # Removes the uplinks and bridges that the previous run was given and this one is not:
+    #
+    #   ovn-former-networks.sh ADDRESSES [NETWORK:BRIDGE:INTERFACE...]
+    #
+    # ADDRESSES are those that the node must keep, separated by spaces.
+    set -eu
+    addresses=$1
+    shift
+
+    record=external-ids:genestack-networks
+
+    vsctl() { ovs-vsctl --timeout=60 --retry --db=unix:/run/openvswitch/db.sock "$@"; }
+
+    # The bridge's ports without the stack's uplink and ovn-controller's patch ports.
+    foreign_ports() {
+      uplinks=$(vsctl --bare --columns=name find Interface external-ids:genestack-uplink=true)
+      patches=$(vsctl --bare --columns=name find Interface type=patch)
+      ports=$(vsctl list-ifaces "$bridge")
+      echo "$ports" | grep --invert-match --line-regexp --fixed-strings -e "$uplinks" -e "$patches" || [ $? = 1 ]
+    }
+
+    has_node_address() {
+      routes=$(ovs-appctl --timeout=60 --target=/run/openvswitch/vswitchd.ctl ovs/route/show) || exit
+      for address in $addresses; do
+        echo "$routes" | sed 's/ GW [^ ]*//; s/$/ /' | grep --quiet --fixed-strings " dev $bridge SRC $address " && return
+      done
+      return 1
+    }
+
+    previous=$(vsctl --if-exists get Open_vSwitch . $record)
+    bridges=$(vsctl list-br)
+    for network in $(echo "$previous" | tr -d '"'); do
+      bridge=${network#*:}
+      interface=${bridge#*:}
+      bridge=${bridge%%:*}
+      echo "$bridges" | grep --quiet --line-regexp --fixed-strings "$bridge" || continue
+      case " $* " in
+        *":$bridge: "*)
+          [ -n "$interface" ] || continue
+          ports=$(vsctl list-ports "$bridge")
+          echo "$ports" | grep --quiet --line-regexp --fixed-strings "$interface" || continue
+          removal="del-port $interface"
+          ;;
+        # ovn-uplinks.sh has replaced the uplink if it has changed.
+        *":$bridge:"*) continue ;;
+        *) removal="del-br $bridge" ;;
+      esac
+      foreign=$(foreign_ports)
+      if [ -n "$foreign" ] || has_node_address; then
+        echo "$bridge is left as it is, because it has the node's address or ports that the stack did not add" >&2
+      else
+        echo "no longer in genestack:neutron.providerNetworks: $removal" >&2
+        # shellcheck disable=SC2086
+        vsctl $removal
+      fi
+    done
+    vsctl set Open_vSwitch . "$record=\"$*\""
   ovn-uplinks.sh: |
     #!/bin/sh
     # Creates the node's provider bridges, and makes each INTERFACE the uplink of its bridge:
@@ -1820,7 +1882,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ovn
     app.kubernetes.io/part-of: genestack
-  name: ovn-controller-programs-743803e726cd
+  name: ovn-controller-programs-0e42db5877bb
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ovn-chart/ConfigMap/openstack/ovn-identity-programs-f1d052aadaeb

@@ -253,7 +253,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: placement-api-programs-1f8a040147df
+                  name: placement-api-programs-e29357445476
         - emptyDir: {}
           name: state
 ---
@@ -911,7 +911,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-1f8a040147df
+# kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-api-programs-e29357445476
 apiVersion: v1
 data:
   advisories.py: |
@@ -1357,7 +1357,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: placement
     app.kubernetes.io/part-of: genestack
-  name: placement-api-programs-1f8a040147df
+  name: placement-api-programs-e29357445476
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap placement-chart/ConfigMap/openstack/placement-conf-892eadbb05b6

@@ -334,7 +334,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-api-programs-79ae51d35aa0
+                  name: skyline-api-programs-6bd1c109f231
         - emptyDir: {}
           name: state
 ---
@@ -618,7 +618,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-console-programs-25e0f0bbb1d5
+                  name: skyline-console-programs-77ff22df6daf
         - emptyDir: {}
           name: state
         - emptyDir:
@@ -1125,7 +1125,7 @@ spec:
               - configMap:
                   name: skyline-register-programs-4056f9690b1b
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-79ae51d35aa0
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-6bd1c109f231
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1488,10 +1488,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-api-programs-79ae51d35aa0
+  name: skyline-api-programs-6bd1c109f231
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-console-programs-25e0f0bbb1d5
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-console-programs-77ff22df6daf
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1780,7 +1780,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-console-programs-25e0f0bbb1d5
+  name: skyline-console-programs-77ff22df6daf
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-job-config

@@ -272,7 +272,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: blazar-api-programs-f467cba99339
+                  name: blazar-api-programs-654945138dbe
         - emptyDir: {}
           name: state
 ---
@@ -1242,7 +1242,7 @@ spec:
               - configMap:
                   name: blazar-register-programs-3e179704e3bc
 ---
-# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-f467cba99339
+# kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-api-programs-654945138dbe
 apiVersion: v1
 data:
   advisories.py: |
@@ -1736,7 +1736,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: blazar
     app.kubernetes.io/part-of: genestack
-  name: blazar-api-programs-f467cba99339
+  name: blazar-api-programs-654945138dbe
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap blazar-chart/ConfigMap/openstack/blazar-conf-2ee951123abc

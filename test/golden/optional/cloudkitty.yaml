@@ -277,7 +277,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cloudkitty-api-programs-1f8a040147df
+                  name: cloudkitty-api-programs-e29357445476
         - emptyDir: {}
           name: state
 ---
@@ -1518,7 +1518,7 @@ metadata:
   name: cloudkitty-api-paste-ini-d61fdc858337
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-api-programs-1f8a040147df
+# kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-api-programs-e29357445476
 apiVersion: v1
 data:
   advisories.py: |
@@ -1964,7 +1964,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cloudkitty
     app.kubernetes.io/part-of: genestack
-  name: cloudkitty-api-programs-1f8a040147df
+  name: cloudkitty-api-programs-e29357445476
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cloudkitty-chart/ConfigMap/openstack/cloudkitty-conf-3df40d3c7aa7

@@ -325,7 +325,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-api-programs-1fd7af7478f7
+                  name: designate-api-programs-9a562ec09dbf
         - emptyDir: {}
           name: state
 ---
@@ -2000,7 +2000,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-1fd7af7478f7
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-9a562ec09dbf
 apiVersion: v1
 data:
   advisories.py: |
@@ -2468,7 +2468,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-api-programs-1fd7af7478f7
+  name: designate-api-programs-9a562ec09dbf
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-conf-119b2d2ba499

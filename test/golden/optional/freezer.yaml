@@ -257,7 +257,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: freezer-api-programs-0da737ae1569
+                  name: freezer-api-programs-766506761520
         - emptyDir: {}
           name: state
 ---
@@ -983,7 +983,7 @@ metadata:
   name: freezer-api-conf-58cf77eecadb
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-0da737ae1569
+# kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-api-programs-766506761520
 apiVersion: v1
 data:
   advisories.py: |
@@ -1467,7 +1467,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: freezer
     app.kubernetes.io/part-of: genestack
-  name: freezer-api-programs-0da737ae1569
+  name: freezer-api-programs-766506761520
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap freezer-chart/ConfigMap/openstack/freezer-database-py-24e283c27e46

@@ -262,7 +262,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: gnocchi-api-programs-0b1c9ed47f66
+                  name: gnocchi-api-programs-c8cf57f401c5
 ---
 # kubernetes:apps/v1:Deployment gnocchi-chart/Deployment/openstack/gnocchi-metricd
 apiVersion: apps/v1
@@ -1366,7 +1366,7 @@ spec:
           persistentVolumeClaim:
             claimName: gnocchi-measures
 ---
-# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-api-programs-0b1c9ed47f66
+# kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-api-programs-c8cf57f401c5
 apiVersion: v1
 data:
   advisories.py: |
@@ -1851,7 +1851,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: gnocchi
     app.kubernetes.io/part-of: genestack
-  name: gnocchi-api-programs-0b1c9ed47f66
+  name: gnocchi-api-programs-c8cf57f401c5
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap gnocchi-chart/ConfigMap/openstack/gnocchi-conf-4f9cb994dc62

@@ -288,7 +288,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: ironic-api-programs-927478fb234e
+                  name: ironic-api-programs-74b91a08cef5
         - emptyDir: {}
           name: state
 ---
@@ -1431,7 +1431,7 @@ spec:
               - configMap:
                   name: ironic-register-programs-8df749b7308d
 ---
-# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-927478fb234e
+# kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-api-programs-74b91a08cef5
 apiVersion: v1
 data:
   advisories.py: |
@@ -1975,7 +1975,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: ironic
     app.kubernetes.io/part-of: genestack
-  name: ironic-api-programs-927478fb234e
+  name: ironic-api-programs-74b91a08cef5
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap ironic-chart/ConfigMap/openstack/ironic-conf-6cb35b5a0475

@@ -276,7 +276,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: magnum-api-programs-0959843a4e60
+                  name: magnum-api-programs-fb693ee9dfef
         - emptyDir: {}
           name: state
 ---
@@ -960,7 +960,7 @@ spec:
               - configMap:
                   name: magnum-register-programs-93337b9bfa14
 ---
-# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-0959843a4e60
+# kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-api-programs-fb693ee9dfef
 apiVersion: v1
 data:
   advisories.py: |
@@ -1486,7 +1486,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: magnum
     app.kubernetes.io/part-of: genestack
-  name: magnum-api-programs-0959843a4e60
+  name: magnum-api-programs-fb693ee9dfef
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap magnum-chart/ConfigMap/openstack/magnum-conductor-programs-e3d3a5023ce4

@@ -504,7 +504,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-api-programs-1f8a040147df
+                  name: masakari-api-programs-e29357445476
         - emptyDir: {}
           name: state
 ---
@@ -700,7 +700,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: masakari-hostmonitor-programs-c0dc03500960
+                  name: masakari-hostmonitor-programs-d590bdefcd6c
         - emptyDir: {}
           name: state
 ---
@@ -1845,7 +1845,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-1f8a040147df
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-api-programs-e29357445476
 apiVersion: v1
 data:
   advisories.py: |
@@ -2291,7 +2291,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-api-programs-1f8a040147df
+  name: masakari-api-programs-e29357445476
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-conf-a94bb13373ff
@@ -2527,7 +2527,7 @@ metadata:
   name: masakari-engine-programs-b6404d53cc7e
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-c0dc03500960
+# kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-hostmonitor-programs-d590bdefcd6c
 apiVersion: v1
 data:
   kubernetes_api.py: |
@@ -2779,7 +2779,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: masakari
     app.kubernetes.io/part-of: genestack
-  name: masakari-hostmonitor-programs-c0dc03500960
+  name: masakari-hostmonitor-programs-d590bdefcd6c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap masakari-chart/ConfigMap/openstack/masakari-job-config

@@ -360,7 +360,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-api-programs-37066bf9a159
+                  name: octavia-api-programs-764eb7f23ddf
         - emptyDir: {}
           name: sockets
         - emptyDir: {}
@@ -1026,7 +1026,7 @@ spec:
               - configMap:
                   name: octavia-register-programs-cf7bc354f9af
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-37066bf9a159
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-764eb7f23ddf
 apiVersion: v1
 data:
   advisories.py: |
@@ -1507,7 +1507,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-api-programs-37066bf9a159
+  name: octavia-api-programs-764eb7f23ddf
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-conf-c657b14f07e2

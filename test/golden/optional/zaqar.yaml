@@ -374,7 +374,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: zaqar-api-programs-24bbbd727695
+                  name: zaqar-api-programs-e3fca63a8d2f
         - emptyDir: {}
           name: state
         - emptyDir:
@@ -1410,7 +1410,7 @@ spec:
               - configMap:
                   name: zaqar-register-programs-abcf25ecbfd6
 ---
-# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-24bbbd727695
+# kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-api-programs-e3fca63a8d2f
 apiVersion: v1
 data:
   advisories.py: |
@@ -1895,7 +1895,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: zaqar
     app.kubernetes.io/part-of: genestack
-  name: zaqar-api-programs-24bbbd727695
+  name: zaqar-api-programs-e3fca63a8d2f
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap zaqar-chart/ConfigMap/openstack/zaqar-conf-53e6d0e97c19
