@@ -12,7 +12,7 @@ CREATE TEMPORARY TABLE findings (
   owners MEDIUMTEXT,
   -- The statement that unfreezes it.
   remedy MEDIUMTEXT,
-  PRIMARY KEY (outcome, kind, id)
+  PRIMARY KEY (id, outcome, kind)
 ) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- What an earlier restore has frozen.
@@ -92,10 +92,9 @@ CREATE PROCEDURE freeze(kind TEXT, tab TEXT, id TEXT, name TEXT, owners TEXT, as
 BEGIN
   DECLARE frozen TEXT DEFAULT REPLACE(REPLACE(assignments, ' = ', ' <=> '), ', ', ' AND ');
   DECLARE before_freezing TEXT DEFAULT REGEXP_REPLACE(assignments, '(\\w+) = [^,]+', '", "\\1 = ", QUOTE(\\1), "');
-  DECLARE absent TEXT;
-  CALL absence(tab, id, absent);
-  EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT * FROM earlier WHERE kind = ', QUOTE(kind),
-    ' AND id IN (SELECT ', id, ' FROM `', tab, '`) AND id IN (SELECT ', id, ' FROM `', @live, '`.`', tab, '` WHERE ', frozen, ')');
+  DECLARE absent TEXT DEFAULT CONCAT(id, ' NOT IN (SELECT ', id, ' FROM `', @live, '`.`', tab, '` WHERE ', id, ' IS NOT NULL)');
+  EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT earlier.* FROM (SELECT ', id, ' AS id FROM `', @live, '`.`', tab, '` WHERE ',
+    frozen, ' AND ', id, ' IN (SELECT ', id, ' FROM `', tab, '`)) AS still JOIN earlier USING (id) WHERE kind = ', QUOTE(kind));
   EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT "frozen", ', QUOTE(kind), ', ', id, ', ', name,
     ', CONCAT_WS(" ", ', owners, '), CONCAT("UPDATE ', @name, '.`', tab, '` SET ', before_freezing, ' WHERE ', id, ' = ", QUOTE(', id,
     '), ', QUOTE(CONCAT(' AND ', frozen)), ') FROM `', tab, '` AS restored WHERE ', absent, ' AND NOT (', frozen, ') AND ', selected);

@@ -50,7 +50,8 @@ GROUP BY user_id, option_id, value HAVING COUNT(*) = 1;
 CALL mirror('user_option', @current);
 CALL mirror('credential', CONCAT('type = "totp" AND ', @current));
 CALL keep(NULL, 'credential', 'id', NULL, 'type, project_id, encrypted_blob, key_hash');
-CALL keep(NULL, 'application_credential', 'id', NULL, 'expires_at');
+-- The ID alone has no index.
+CALL keep(NULL, 'application_credential', 'user_id, name, id', NULL, 'expires_at');
 CALL keep(NULL, 'trust', 'id', NULL, 'remaining_uses');
 
 -- Federation.
