@@ -116,12 +116,12 @@ test("The administrator and all service users are exempt from the lockout", asyn
   for (let count = 0; count < 10; count++) await statusOf(glance.id, { password: "wrong" });
   assert.equal(await statusOf(glance.id, await secret("glance-keystone")), 201);
 
-  for (const filter of [
-    `domain_id=${domain.id}`,
-    "name=admin",
-    "name=heat_domain_admin",
-    "name=magnum_domain_admin",
-  ]) {
+  // Only a cloud with Magnum has its domain.
+  const { domains } = json(await identity("GET /domains?name=magnum"));
+  const domainAdmins = ["heat", ...domains.map(({ name }) => name)].map(
+    (name) => `name=${name}_domain_admin`,
+  );
+  for (const filter of [`domain_id=${domain.id}`, "name=admin", ...domainAdmins]) {
     const users = await list(filter);
     assert.notDeepEqual(users, [], filter);
     for (const { name, options } of users) assert.equal(options.ignore_lockout_failure_attempts, true, name);
