@@ -9,10 +9,12 @@ import {
   type RestorePoint,
   restorePoints,
 } from "./restore-points";
+import { warnOfUnfinishedRestore } from "./restore/unfinished";
 
 export async function backup(action: "list" | undefined, { json }: JsonOption): Promise<number> {
   const schedule = await findSchedule();
   if (!schedule) throw noBackups();
+  await warnOfUnfinishedRestore();
   if (action === "list") {
     const found = await restorePoints(schedule);
     if (json) printJson(found);

@@ -4,11 +4,13 @@ import { type JsonOption, UsageError } from "./command";
 import { textOfConflicts } from "./orphans/conflicts";
 import { type Findings, findOrphans, type Orphan } from "./orphans/find";
 import { printJson, withLogOnStderr, withProgress } from "./output";
+import { warnOfUnfinishedRestore } from "./restore/unfinished";
 import { confirm, requireTerminal } from "./update/prompt";
 
 export async function orphans(options: JsonOption & { remove?: boolean; yes?: boolean }): Promise<number> {
   if (options.yes && !options.remove)
     throw new UsageError("--yes has no effect without --remove", { remedy: "add --remove" });
+  await warnOfUnfinishedRestore();
   const findings = await search();
   if (!options.remove) {
     if (options.json) printJson(findings);

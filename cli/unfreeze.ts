@@ -14,6 +14,7 @@ import {
   runScripts,
   scriptContainer,
 } from "./restore/template";
+import { warnOfUnfinishedRestore } from "./restore/unfinished";
 import { confirm, requireTerminal } from "./update/prompt";
 
 interface UnfreezeOptions extends JsonOption {
@@ -34,6 +35,7 @@ export const unfreeze = (choices: string[], options: UnfreezeOptions): Promise<n
     const { all = false, yes = false } = options;
     if (all && choices.length > 0)
       throw new UsageError("--all cannot be combined with names or IDs", { remedy: "omit one of them" });
+    await warnOfUnfinishedRestore();
     const template = await findRestoreTemplate();
     if (!template) throw noRestoreTemplate();
     const frozen = await listFrozen(template, choices);

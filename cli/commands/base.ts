@@ -60,7 +60,6 @@ export class CliCommand extends Command {
       this.hook("preAction", async () => {
         const { stack } = this.opts<StackOption>();
         if (stack !== undefined) await (await import("../update/target")).checkClusterOf(stack);
-        await (await import("../restore/unfinished")).warnOfUnfinishedRestore();
       });
     return this.option("-s, --stack <name>", stackUses[use]);
   }

@@ -3,6 +3,7 @@ import { pinnedContext } from "../../lib/kube-context";
 import { withCloudLock } from "../cloud-lock";
 import { exitCodes, type JsonOption, parseTimeout, UsageError } from "../command";
 import { printJson, withLogOnStderr, withProgress } from "../output";
+import { warnOfUnfinishedRestore } from "../restore/unfinished";
 import { confirm, requireTerminal } from "../update/prompt";
 import { inspect } from "./inspect";
 import { connect, type OpenStack } from "./openstack";
@@ -24,6 +25,7 @@ const command =
         remedy: "see `kubectl get nodes`",
       });
     if (!options.dryRun && !options.yes) requireTerminal("pass --yes, or --dry-run");
+    await warnOfUnfinishedRestore();
     const openstack = await connect(node, timeout);
     const work = (): Promise<number> => planAndApply({ verb, planner, node }, openstack, options);
     // An undrain only adds capacity, which a running drain may need.

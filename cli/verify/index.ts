@@ -3,6 +3,7 @@ import { textOf } from "../../lib/text";
 import { type JsonOption, parseTimeout, UsageError } from "../command";
 import { adminPassword, discover } from "../discover";
 import { paint, printJson } from "../output";
+import { warnOfUnfinishedRestore } from "../restore/unfinished";
 import { readScripts, runScriptPod } from "../script-pod";
 
 interface VerifyOptions extends JsonOption {
@@ -26,6 +27,7 @@ export async function verify(options: VerifyOptions): Promise<number> {
   const { internal = false, flavor, json } = options;
   const timeout = parseTimeout(options.timeout ?? "300");
   const extraCas = options.cacert === undefined ? [] : readCertificates(options.cacert);
+  await warnOfUnfinishedRestore();
   const { image, placement, cas, ...cloud } = await discover(internal);
   const pod = {
     name: "genestack-verify",

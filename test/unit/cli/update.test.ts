@@ -74,7 +74,7 @@ test("With the state kept, a restore moves the cloud to an empty cluster, and ca
   writeStack({ ...config, ...bucket });
   give("preview", { steps: [{ op: "create", urn: "urn:pulumi:base::genestack::a:b:MariaDB::database" }] });
   give("up", "echo pulumi:pulumi:Stack; exit 1");
-  await assert.rejects(restore(), /fix: pulumi up --stack base --refresh --run-program/);
+  await assert.rejects(restore(), /fix: genestack restore latest/);
   give("workloads", "statefulset.apps/cache");
   give("up", "");
   assert.match((await restore()).out, /moves to cluster "dfw"/);
@@ -147,7 +147,7 @@ test("Ctrl-C reaches Pulumi, which is awaited", { timeout: 60_000 }, async () =>
   child.stdout.on("data", (chunk) => String(chunk).includes("pulumi:Stack") && child.kill("SIGINT"));
   assert.deepEqual(await once(child, "close"), [130, null]);
   assert.match(calls(), /^saved$/m);
-  assert.match(stderr, /was interrupted[^]*fix: pulumi up --stack base/);
+  assert.match(stderr, /was interrupted[^]*fix: genestack restore 20261222T011500Z/);
 });
 
 test("No update starts if the current context has changed since the preview", () => {
