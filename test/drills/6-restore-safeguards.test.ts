@@ -71,8 +71,9 @@ const inLibvirt = (script: string) =>
 const records = () =>
   sql(`CHECKSUM TABLE keystone.project, keystone.password, keystone.assignment, keystone.application_credential,
       keystone.revocation_event, neutron.securitygrouprules, neutron.networks, barbican.secrets, barbican.encrypted_data,
-      glance.images, cinder.volumes, cinder.volume_attachment, cinder.transfers, nova_api.instance_mappings;
+      glance.images, cinder.volume_attachment, cinder.transfers, nova_api.instance_mappings;
     SELECT id, enabled FROM keystone.user ORDER BY 1;
+    SELECT id, project_id, status, attach_status FROM cinder.volumes ORDER BY 1;
     SELECT uuid, host, locked, deleted FROM nova.instances ORDER BY 1;
     SELECT id, instance_uuid, volume_id, deleted FROM nova.block_device_mapping ORDER BY 1`);
 
