@@ -55,7 +55,7 @@ describe("A backup pod", { skip }, () => {
     const address = `127.0.0.1:${server.port}`;
     for (const [statement, peer] of [
       ['backup_keys.read_secret("backup-key")', "the Kubernetes API"],
-      [`restore_points.flush_cache("${address}")`, "memcached"],
+      [`restore_points.flush("${address}")`, "memcached"],
     ] as const) {
       const { code, stderr } = await runInPod(statement, 1, 0);
       assert.equal(code, 1);
