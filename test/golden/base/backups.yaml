@@ -460,7 +460,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-aaeada14504b
+                      name: backup-direct-restore-programs-4cfc0a4645c2
             - name: token-cache
               secret:
                 defaultMode: 288
@@ -628,7 +628,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-c207ea4ef67e
+                      name: backup-drill-programs-9198b1289391
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -2505,7 +2505,7 @@ metadata:
   name: backup-before-programs-66d0e41b5070
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-aaeada14504b
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-4cfc0a4645c2
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4037,7 +4037,8 @@ data:
     CALL mirror('user_option', @current);
     CALL mirror('credential', CONCAT('type = "totp" AND ', @current));
     CALL keep(NULL, 'credential', 'id', NULL, 'type, project_id, encrypted_blob, key_hash');
-    CALL keep(NULL, 'application_credential', 'id', NULL, 'expires_at');
+    -- The ID alone has no index.
+    CALL keep(NULL, 'application_credential', 'user_id, name, id', NULL, 'expires_at');
     CALL keep(NULL, 'trust', 'id', NULL, 'remaining_uses');
 
     -- Federation.
@@ -4745,7 +4746,7 @@ data:
       owners MEDIUMTEXT,
       -- The statement that unfreezes it.
       remedy MEDIUMTEXT,
-      PRIMARY KEY (outcome, kind, id)
+      PRIMARY KEY (id, outcome, kind)
     ) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
     -- What an earlier restore has frozen.
@@ -4825,10 +4826,9 @@ data:
     BEGIN
       DECLARE frozen TEXT DEFAULT REPLACE(REPLACE(assignments, ' = ', ' <=> '), ', ', ' AND ');
       DECLARE before_freezing TEXT DEFAULT REGEXP_REPLACE(assignments, '(\\w+) = [^,]+', '", "\\1 = ", QUOTE(\\1), "');
-      DECLARE absent TEXT;
-      CALL absence(tab, id, absent);
-      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT * FROM earlier WHERE kind = ', QUOTE(kind),
-        ' AND id IN (SELECT ', id, ' FROM `', tab, '`) AND id IN (SELECT ', id, ' FROM `', @live, '`.`', tab, '` WHERE ', frozen, ')');
+      DECLARE absent TEXT DEFAULT CONCAT(id, ' NOT IN (SELECT ', id, ' FROM `', @live, '`.`', tab, '` WHERE ', id, ' IS NOT NULL)');
+      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT earlier.* FROM (SELECT ', id, ' AS id FROM `', @live, '`.`', tab, '` WHERE ',
+        frozen, ' AND ', id, ' IN (SELECT ', id, ' FROM `', tab, '`)) AS still JOIN earlier USING (id) WHERE kind = ', QUOTE(kind));
       EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT "frozen", ', QUOTE(kind), ', ', id, ', ', name,
         ', CONCAT_WS(" ", ', owners, '), CONCAT("UPDATE ', @name, '.`', tab, '` SET ', before_freezing, ' WHERE ', id, ' = ", QUOTE(', id,
         '), ', QUOTE(CONCAT(' AND ', frozen)), ') FROM `', tab, '` AS restored WHERE ', absent, ' AND NOT (', frozen, ') AND ', selected);
@@ -4927,10 +4927,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-aaeada14504b
+  name: backup-direct-restore-programs-4cfc0a4645c2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-c207ea4ef67e
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-9198b1289391
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -6512,7 +6512,7 @@ data:
       owners MEDIUMTEXT,
       -- The statement that unfreezes it.
       remedy MEDIUMTEXT,
-      PRIMARY KEY (outcome, kind, id)
+      PRIMARY KEY (id, outcome, kind)
     ) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
     -- What an earlier restore has frozen.
@@ -6592,10 +6592,9 @@ data:
     BEGIN
       DECLARE frozen TEXT DEFAULT REPLACE(REPLACE(assignments, ' = ', ' <=> '), ', ', ' AND ');
       DECLARE before_freezing TEXT DEFAULT REGEXP_REPLACE(assignments, '(\\w+) = [^,]+', '", "\\1 = ", QUOTE(\\1), "');
-      DECLARE absent TEXT;
-      CALL absence(tab, id, absent);
-      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT * FROM earlier WHERE kind = ', QUOTE(kind),
-        ' AND id IN (SELECT ', id, ' FROM `', tab, '`) AND id IN (SELECT ', id, ' FROM `', @live, '`.`', tab, '` WHERE ', frozen, ')');
+      DECLARE absent TEXT DEFAULT CONCAT(id, ' NOT IN (SELECT ', id, ' FROM `', @live, '`.`', tab, '` WHERE ', id, ' IS NOT NULL)');
+      EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT earlier.* FROM (SELECT ', id, ' AS id FROM `', @live, '`.`', tab, '` WHERE ',
+        frozen, ' AND ', id, ' IN (SELECT ', id, ' FROM `', tab, '`)) AS still JOIN earlier USING (id) WHERE kind = ', QUOTE(kind));
       EXECUTE IMMEDIATE CONCAT('INSERT IGNORE findings SELECT "frozen", ', QUOTE(kind), ', ', id, ', ', name,
         ', CONCAT_WS(" ", ', owners, '), CONCAT("UPDATE ', @name, '.`', tab, '` SET ', before_freezing, ' WHERE ', id, ' = ", QUOTE(', id,
         '), ', QUOTE(CONCAT(' AND ', frozen)), ') FROM `', tab, '` AS restored WHERE ', absent, ' AND NOT (', frozen, ') AND ', selected);
@@ -6720,7 +6719,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-c207ea4ef67e
+  name: backup-drill-programs-9198b1289391
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-e8a292885f3b
