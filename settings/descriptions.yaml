@@ -334,7 +334,7 @@ restore.services:
   default: All
   example: [glance]
 restore.asIs:
-  description: Takes the backup as it is. Current passwords, owners and attachments are not kept, and nothing is frozen.
+  description: Takes the backup as it is. Current passwords, owners and attachments are not kept.
   default: "`false`"
   example: true
 restore.rerunJobs:

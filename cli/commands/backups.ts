@@ -28,7 +28,7 @@ export function addBackupCommands(program: CliCommand): void {
     .yesOption()
     .option("--allow-changes", "Also apply pending changes that the restore did not cause")
     .option("--dry-run", "Only list what it would keep, revive, freeze and reopen")
-    .option("--as-is", "Take the backup as it is: keep no current access or attachment, and freeze nothing")
+    .option("--as-is", "Take the backup as it is: without current access, owners and attachments")
     .option("--undo", "Return to the backup that the last restore took, as it is")
     .option("--drill", "Only test the newest backup, by loading it into a temporary MariaDB")
     .jsonOption()
