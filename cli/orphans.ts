@@ -1,4 +1,3 @@
-import { messageOf } from "../lib/error";
 import { withCloudLock } from "./cloud-lock";
 import { type JsonOption, UsageError } from "./command";
 import { textOfConflicts } from "./orphans/conflicts";
@@ -25,16 +24,11 @@ export async function orphans(options: JsonOption & { remove?: boolean; yes?: bo
 
 const search = (): Promise<Findings> => withProgress("Looking for orphans", findOrphans);
 
-/** Lists the orphans after a restore. Never throws: the restore itself has succeeded. */
-export async function printOrphans(): Promise<Findings | undefined> {
-  try {
-    const findings = await search();
-    printWithHint(findings);
-    return findings;
-  } catch (error) {
-    console.error(`Cannot list orphans: ${messageOf(error)}\nRun \`genestack orphans\` later.`);
-    return undefined;
-  }
+/** Lists the orphans after a restore. A failure leaves the restore unfinished, because conflicts with libvirt are not frozen yet. */
+export async function printOrphans(): Promise<Findings> {
+  const findings = await search();
+  printWithHint(findings);
+  return findings;
 }
 
 const describe = ({ kind, id, location }: Orphan): string => `${kind} ${id} (${location})`;

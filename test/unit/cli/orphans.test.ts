@@ -231,16 +231,14 @@ test("Nothing is removed while another command holds the cloud's lock", { skip }
   assert.deepEqual(filesIn("glance/images"), [id(1)]);
 });
 
-test("A running restore, a cluster without a cloud and wrong arguments are refused", async (context) => {
+test("A running restore, a cluster without a cloud and wrong arguments are refused", async () => {
   write("pods.json", JSON.stringify({ items: [...pods, pod("restore", "backup", "restore")] }));
   await assert.rejects(run("orphans", "--remove", "--yes"), /A restore is running/);
   write("pods.json", JSON.stringify({ items: [] }));
   await assert.rejects(run("orphans"), /No cloud was found/);
   await assert.rejects(run("orphans", "--remove", id(1)), /too many arguments/);
   await assert.rejects(run("orphans", "--yes"), /without --remove/);
-  const error = context.mock.method(console, "error", () => {});
-  await printOrphans();
-  assert.match(String(error.mock.calls[0]?.arguments[0]), /Cannot list orphans: No cloud/);
+  await assert.rejects(printOrphans(), /No cloud was found/);
 });
 
 test(

@@ -54,6 +54,12 @@ const pod = {
 };
 export const cronJob = { spec: { jobTemplate: { spec: { template: { spec: pod } } } } };
 
+const keystonePod = {
+  metadata: { labels: { "app.kubernetes.io/name": "keystone", "app.kubernetes.io/component": "api" } },
+  spec: { containers: [] },
+  status: { phase: "Running" },
+};
+
 const cloud = "urn:pulumi:base::genestack::genestack:index:Cloud";
 export const state = {
   deployment: {
@@ -93,7 +99,7 @@ case "$*" in
   *backup-direct-restore*) cat template ;;
   "get statefulsets"*) echo statefulset.apps/nova-conductor ;;
   "rollout status"*) . ./rollout ;;
-  "get pods"*"--output=json") echo '{"items": []}' ;;
+  "get pods"*"--output=json") cat pods ;;
   "get cronjob"*) cat cronjob ;;
   "get jobs"*) cat jobs ;;
   create*)
@@ -153,6 +159,7 @@ export function useStubs(): void {
       fault: "",
       identity: "cluster-1 namespace-1",
       workloads: "deployment.apps/keystone-api",
+      pods: { items: [keystonePod] },
       cronjob: cronJob,
       status: { status: { conditions: [{ type: "Complete", status: "True" }] } },
       stacks: [{ name: "base", current: false, resourceCount: 500 }],
