@@ -5,6 +5,7 @@ NODES ?=
 CLUSTER_DOMAIN ?=
 LEVELS ?=
 export TESTS ?=
+export SCENARIO ?=
 export MINUTES ?=
 export PART ?=
 export ONLY ?=
@@ -13,7 +14,7 @@ local := node --import tsx local/main.ts
 # Node.js reads it when it starts; local/authorities.ts writes it.
 export NODE_EXTRA_CA_CERTS := $(or $(wildcard $(CURDIR)/.genestack/authorities.crt),$(NODE_EXTRA_CA_CERTS))
 
-.PHONY: help up down destroy distclean status shell tools charts test test-all lint test-unit test-golden test-clusters test-drills test-ha tempest load bench golden schema reference check
+.PHONY: help up down destroy distclean status shell tools charts test test-periodic test-all lint test-unit test-golden test-clusters test-drills test-ha tempest load bench golden schema reference check
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 14
@@ -44,10 +45,13 @@ tools: node_modules/.ready ## build the tools (pulumi, kubectl, helm) without st
 charts: node_modules/.ready ## put the operators' charts into charts/vendor
 	@$(local) charts
 
-test: node_modules/.ready ## linters, unit tests, goldens, and a cloud with all services; or LEVELS="unit golden", or TESTS=<file or pattern>
+test: node_modules/.ready ## linters, unit tests, goldens, and a cloud with an instance, a backup and a restore; or SCENARIO=use, LEVELS="unit golden", TESTS=<file or pattern>
 	@$(local) test $(LEVELS)
 
-test-all: node_modules/.ready ## every test that has not passed on this source yet; PART=2/16 runs one part, MINUTES=60 starts none later
+test-periodic: node_modules/.ready ## up to two hours of the tests that are in no scenario, failed and oldest first; or PART=2/20
+	@$(local) test-periodic
+
+test-all: node_modules/.ready ## every test that has not passed on this commit, failed and oldest first; PART=2/16 runs one part, MINUTES=60 starts none later
 	@$(local) test-all
 
 lint: node_modules/.ready ## types, formatting, and linters on files added since commit 8a40adf
@@ -59,13 +63,13 @@ test-unit: node_modules/.ready ## the tests that need no tools and no cluster
 test-golden: node_modules/.ready ## both stacks, rendered with no cluster, against test/golden
 	@$(local) test golden
 
-test-clusters: node_modules/.ready ## base on a cluster as strict as production ones, and a stack's cluster identity; under an hour
+test-clusters: node_modules/.ready ## the tests that start clusters of their own: production-like ones, Ceph, the tutorial
 	@$(local) test clusters
 
-test-drills: node_modules/.ready ## long scenarios: load, kills, destroy, upgrades, the gateway; on the local cluster, many hours
+test-drills: node_modules/.ready ## long tests of kills, restores, upgrades and optional services; many hours
 	@$(local) test drills
 
-test-ha: node_modules/.ready ## base on three nodes that fail: lost, drained and restarted pods and nodes; two to three hours
+test-ha: node_modules/.ready ## base on three nodes that fail: lost, drained and restarted pods and nodes
 	@$(local) test ha
 
 tempest: node_modules/.ready ## Tempest's smoke and API tests on the running cloud; TESTS="smoke image", or a regular expression

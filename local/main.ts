@@ -13,15 +13,14 @@ import { loadOptions } from "./load/options";
 import { maximumNodes } from "./node/node";
 import { status } from "./status";
 import { testCloud } from "./tempest";
-import { test, testAll } from "./test";
+import { test, testAll, testPeriodic } from "./test";
 import { prepareTools, up, type UpOptions } from "./up";
 
 const usage = `usage: node --import tsx local/main.ts COMMAND
   up [--stack aio|base] [--cluster local|current] [--nodes 1..${maximumNodes}] [--cluster-domain DOMAIN]
   down | destroy | distclean | status | tools | charts
   bench [--stack aio|base]
-  test [lint|unit|services|golden|plugins|catalogue|conformance|e2e|clusters|drills|ha ...]
-  test-all
+  test [LEVEL ...] | test-periodic | test-all
   load [--clients N] [--seconds N] [--services "keystone nova ..."] [--records N] [--stack aio|base]
   tempest [smoke|identity|image|compute|network|volume|REGEX ...]
 \`make help\` says what they do.`;
@@ -34,7 +33,12 @@ const commands: Record<string, (args: string[]) => unknown> = {
   status,
   tools: () => prepareTools(),
   charts: vendorCharts,
-  test: (args) => test(args, process.env.TESTS?.match(/\S+/g) ?? [], minutesOf(process.env.MINUTES)),
+  test: (levels) =>
+    test(
+      { scenario: process.env.SCENARIO, levels, patterns: process.env.TESTS?.match(/\S+/g) ?? [] },
+      minutesOf(process.env.MINUTES),
+    ),
+  "test-periodic": () => testPeriodic(process.env.PART, minutesOf(process.env.MINUTES)),
   "test-all": () => testAll(process.env.PART || undefined, minutesOf(process.env.MINUTES)),
   tempest: (args) => testCloud(args.flatMap((arg) => arg.split(" ").filter(Boolean))),
   load: (args) => load(loadOptions(args)),

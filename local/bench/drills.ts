@@ -1,7 +1,5 @@
-import { appendFileSync, existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { state } from "../../lib/paths";
 import { markdownTable } from "../../lib/table";
+import { journal } from "./journal";
 
 /** What a drill has shown; times are seconds after the act. */
 export interface DrillResult {
@@ -16,19 +14,7 @@ export interface DrillResult {
   lost: { writes: number; publishes: number };
 }
 
-/** One result in each line, in JSON; `make test-ha` adds its own. */
-const file = join(state, "drills.jsonl");
-
-export const keepResult = (result: DrillResult): void => appendFileSync(file, `${JSON.stringify(result)}\n`);
-
-/** The results that are kept. */
-export const keptResults = (): DrillResult[] =>
-  existsSync(file)
-    ? readFileSync(file, "utf8")
-        .trim()
-        .split("\n")
-        .map((line) => JSON.parse(line) as DrillResult)
-    : [];
+export const drillResults = journal<DrillResult>("drills");
 
 /** Clients of the APIs, by their names: all but those of database and queue. */
 export const isApiClient = (name: string): boolean => !["writes", "publishes", "consumes"].includes(name);

@@ -22,6 +22,9 @@ export async function millisecondsOf(work: () => Promise<unknown>): Promise<numb
   return Date.now() - start;
 }
 
+export const ratio = (own: number, baseline: number): string =>
+  `${duration(0, own)} / ${duration(0, baseline)} = ${(own / baseline).toFixed(2)}`;
+
 /** The resources in the state of `aio`. */
 export async function stackResources(env: Record<string, string>): Promise<{ type: string }[]> {
   const json = await run("pulumi", ["stack", "export", "--stack", "aio"], { cwd: project, env });

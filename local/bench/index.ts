@@ -4,25 +4,36 @@ import { didYouMean } from "../../lib/nearest";
 import { project } from "../../lib/paths";
 import { run } from "../../lib/run";
 import { withEmptyCluster } from "../empty-cluster";
+import { test } from "../test";
 import { measureIdle } from "./aio";
 import { measureBackup } from "./backup";
 import { measureBase } from "./base";
 import { type Figures, timer } from "./figures";
 import { measureFirstStart } from "./first-start";
+import { measureLimits } from "./limits";
+import { measureRestore } from "./restore";
 import { measureScale } from "./scale";
 import { measureServices } from "./services";
 import { measureUpdates } from "./updates";
 
 /** What is measured on `aio` after its first start, in order. */
-const onCloud = { idle: measureIdle, updates: measureUpdates, backup: measureBackup };
+const onCloud = {
+  idle: measureIdle,
+  updates: measureUpdates,
+  restore: measureRestore,
+  backup: measureBackup,
+};
 const usualParts = ["start", ...Object.keys(onCloud), "test"];
-const parts = [...usualParts, "scale"];
+const parts = [...usualParts, "limits", "scale"];
+
+/** The tests on `aio` that note durations. */
+const timedTests = ["e2e/3-changes", "drills/8-servers", "drills/8-forecast"];
 
 /**
  * Prints what the main jobs of a footprint take on this machine, on a cluster that starts from nothing.
  *
  * @param services further ones, of which it tells what they take instead
- * @param only parts of the benchmark of `aio`, or `scale`. Default: all but that.
+ * @param only parts of the benchmark of `aio`. Default: all but `limits` and `scale`.
  */
 export async function bench(stack: string, services: string[] = [], only = usualParts): Promise<void> {
   for (const part of only)
@@ -35,7 +46,7 @@ export async function bench(stack: string, services: string[] = [], only = usual
   const figures: Figures = [];
   try {
     if (services.length > 0) await withEmptyCluster(() => measureServices(figures, services));
-    else if (stack === "base") await withEmptyCluster(() => measureBase(figures));
+    else if (stack === "base") await measureBase(figures);
     else await measureAio(figures, only);
     if (only.includes("scale")) await withEmptyCluster(() => measureScale(figures));
   } finally {
@@ -45,13 +56,15 @@ export async function bench(stack: string, services: string[] = [], only = usual
 }
 
 async function measureAio(figures: Figures, only: string[]): Promise<void> {
-  if (only.some((part) => part !== "test" && part !== "scale"))
+  if (only.some((part) => part === "start" || part in onCloud))
     await withEmptyCluster(async () => {
       const env = await measureFirstStart(figures);
       for (const [part, measure] of Object.entries(onCloud))
         if (only.includes(part)) await measure(figures, env);
     });
-  // It brings its own cluster.
   if (only.includes("test"))
-    await timer(figures)("make test", () => run(".ci/run", [], { cwd: project, inherit: true }));
+    await withEmptyCluster(() =>
+      timer(figures)("make test", () => run(".ci/run", [], { cwd: project, inherit: true })),
+    );
+  if (only.includes("limits")) await measureLimits(figures, () => test({ patterns: timedTests }));
 }

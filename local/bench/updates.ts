@@ -3,18 +3,14 @@ import { join } from "node:path";
 import { restartWorkloads } from "../../cli/restart";
 import type { KubeObject } from "../../components/chart/object";
 import { project, state } from "../../lib/paths";
-import { duration } from "../../lib/progress";
 import { run } from "../../lib/run";
 import { withBareProgram } from "./bare-program";
-import { type Figures, millisecondsOf, stackResources } from "./figures";
+import { type Figures, millisecondsOf, ratio, stackResources } from "./figures";
 
 type Environment = Record<string, string>;
 
 const pulumi = (env: Environment, ...args: string[]): Promise<string> =>
   run("pulumi", [...args, "--stack=aio", "--non-interactive"], { cwd: project, env });
-
-const ratio = (own: number, baseline: number): string =>
-  `${duration(0, own)} / ${duration(0, baseline)} = ${(own / baseline).toFixed(2)}`;
 
 /** A preview and two option changes on the running `aio`, each against a baseline in the same run. */
 export async function measureUpdates(figures: Figures, env: Environment): Promise<void> {

@@ -64,16 +64,25 @@ export async function makePki(nodes: Node[], clusterDomain: string): Promise<voi
   if (!existsSync(pki)) {
     const draft = `${pki}.new`;
     rmSync(draft, { recursive: true, force: true });
-    mkdirSync(draft, { recursive: true, mode: 0o700 });
-    await makeAuthority(draft);
-    for (const certificate of certificates(nodes, clusterDomain)) await sign(draft, certificate);
-    const kubelets = nodes.map(({ name }) => `kubelet-${name}`);
-    for (const name of ["admin", "controller-manager", "scheduler", "proxy", ...kubelets])
-      writeKubeconfig(draft, name, join(draft, `${name}.kubeconfig`));
+    await issueCertificates(draft, nodes, clusterDomain);
     renameSync(draft, pki);
   }
   writeKubeconfig(pki, "admin", kubeconfig);
   await issuePolicyKubeconfigs(nodes);
+}
+
+/** Writes a new authority, its certificates and their kubeconfigs into a folder. */
+export async function issueCertificates(
+  folder: string,
+  nodes: Node[] = [],
+  clusterDomain?: string,
+): Promise<void> {
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  await makeAuthority(folder);
+  for (const certificate of certificates(nodes, clusterDomain)) await sign(folder, certificate);
+  const kubelets = nodes.map(({ name }) => `kubelet-${name}`);
+  for (const name of ["admin", "controller-manager", "scheduler", "proxy", ...kubelets])
+    writeKubeconfig(folder, name, join(folder, `${name}.kubeconfig`));
 }
 
 /** Kubernetes user of the NetworkPolicy controllers. */

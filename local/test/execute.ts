@@ -1,55 +1,61 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { availableParallelism, tmpdir } from "node:os";
+import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { project } from "../../lib/paths";
 import type { TestFile } from "./files";
+import { levels } from "./levels";
 import { errorsIn, type Outcome } from "./report";
 import { unlistedSkips } from "./skips";
 
-/** Runs test files in one process group. They pass if every test in them ran and passed. */
-export async function execute(files: TestFile[], env: Record<string, string>): Promise<Outcome> {
+/** Runs a test file in a process group of its own. It passes if every test in it ran and passed. */
+export async function execute(file: TestFile, env: Record<string, string>): Promise<Outcome> {
   const folder = mkdtempSync(join(tmpdir(), "genestack-test-"));
   const report = join(folder, "report.tap");
   try {
-    if (!(await spawnTests(files, env, report)))
-      return { passed: false, errors: existsSync(report) ? errorsIn(readFileSync(report, "utf8")) : [] };
-    const skips = unlistedSkips(readFileSync(report, "utf8"));
-    for (const skip of skips) console.log(`✖ not listed in local/test/skips.ts: ${skip}`);
-    return { passed: skips.length === 0 };
+    const succeeded = await spawnTests(file, env, report);
+    const tap = existsSync(report) ? readFileSync(report, "utf8") : "";
+    if (!succeeded) return { passed: false, errors: errorsIn(tap) };
+    const errors = unlistedSkips(tap).map((skip) => `not listed in local/test/skips.ts: ${skip}`);
+    if (!/^# tests [1-9]/m.test(tap)) errors.push(`${file.name} has no test, or exited before its last one`);
+    return { passed: errors.length === 0, errors };
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
 
-async function spawnTests(files: TestFile[], env: Record<string, string>, report: string): Promise<boolean> {
-  const { level, timeout } = files[0]!;
+async function spawnTests(file: TestFile, env: Record<string, string>, report: string): Promise<boolean> {
+  const { name, level, timeout } = file;
   const options = [
-    // Node would leave one core idle, which is half of a small machine.
-    `--test-concurrency=${availableParallelism()}`,
-    // The kernel takes its time to close connections to a lost node.
-    ...(level === "ha" ? ["--test-force-exit"] : []),
+    // The kernel takes its time to close connections to a lost node. Elsewhere, --test would only cost a second process.
+    ...(level === "ha" ? ["--test", "--test-force-exit"] : []),
     "--test-reporter=spec",
     "--test-reporter-destination=stdout",
     "--test-reporter=tap",
     `--test-reporter-destination=${report}`,
   ];
-  const child = spawn("node", ["--import", "tsx", "--test", ...options, ...files.map(({ name }) => name)], {
+  // The output of parallel files is held back, so that it does not interleave.
+  const log = levels[level].parallel ? `${report}.log` : undefined;
+  const output = log ? openSync(log, "w") : "inherit";
+  if (!log) console.log(`\n▶ ${name}`);
+  const child = spawn("node", ["--import", "tsx", ...options, name], {
     cwd: project,
     env: { ...process.env, ...env },
-    stdio: "inherit",
+    stdio: ["ignore", output, output],
     detached: true,
   });
+  if (output !== "inherit") closeSync(output);
   // Ctrl-C does not reach another process group.
   const stop = (): void => void process.kill(-child.pid!, "SIGKILL");
   process.once("exit", stop);
   const timer = setTimeout(() => {
-    console.log(`✖ stopped after ${timeout} s`);
+    console.log(`✖ ${name} was stopped after ${timeout} s`);
     stop();
   }, timeout * 1000);
   const [code] = (await once(child, "close")) as [number | null];
   clearTimeout(timer);
   process.off("exit", stop);
+  if (log) console.log(`\n▶ ${name}\n${readFileSync(log, "utf8").trimEnd()}`);
   return code === 0;
 }

@@ -14,31 +14,44 @@ export interface TestFile {
   spoils: boolean;
   /** Seconds after which it counts as hung. */
   timeout: number;
+  /** Its rough duration, until one is recorded. */
+  minutes: number;
 }
+
+/** Inspects whichever cluster the previous files leave, even a spoiled one. */
+export const crashCheck = "test/e2e/9-crashes.test.ts";
 
 /** Reads the lines `// @needs NEED`, `// @spoils` and `// @timeout SECONDS`. */
 export function describeFile(name: string, level: Level, source: string): TestFile {
-  const [, declared = levels[level].needs] = /^\/\/ @needs (.*?)\s*$/m.exec(source) ?? [];
-  const need = needs.find((one) => one === declared);
-  if (!need)
-    throw new UserError(`${name} needs "${declared}"${didYouMean(declared, needs)}`, {
-      remedy: `declare one of ${needs.join(", ")}`,
+  const [, need = levels[level].needs] = /^\/\/ @needs (.*?)\s*$/m.exec(source) ?? [];
+  const known = Object.keys(needs);
+  if (!known.includes(need))
+    throw new UserError(`${name} needs "${need}"${didYouMean(need, known)}`, {
+      remedy: `declare one of ${known.join(", ")}`,
     });
-  const timeout = Number(/^\/\/ @timeout (\d+)\s*$/m.exec(source)?.[1] ?? levels[level].timeout);
-  return { name, level, needs: need, spoils: /^\/\/ @spoils\s*$/m.test(source), timeout };
+  const [, timeout] = /^\/\/ @timeout (\d+)\s*$/m.exec(source) ?? [];
+  return {
+    name,
+    level,
+    needs: need as Need,
+    spoils: /^\/\/ @spoils\s*$/m.test(source),
+    timeout: Number(timeout ?? levels[level].timeout),
+    // A file declares about twice the time that it takes.
+    minutes: timeout ? Number(timeout) / 120 : levels[level].minutes,
+  };
 }
 
-/** Every test, by level. Within a level, those that can share its cluster come first. */
+/** Every test, by level. Within a level, the files that can share a cluster are adjacent. */
 export function allFiles(): TestFile[] {
   return (Object.keys(levels) as Level[]).flatMap((level) => {
     if (level === "lint") return describeFile("lint", level, "");
-    const files = readdirSync(join(project, "test", level), { recursive: true, encoding: "utf8" })
+    const order = Object.keys(needs).filter((need) => ![levels[level].needs, "cloud"].includes(need));
+    const rank = (file: TestFile): number => 2 * order.indexOf(file.needs) + Number(file.spoils);
+    return readdirSync(join(project, "test", level), { recursive: true, encoding: "utf8" })
       .filter((name) => name.endsWith(".test.ts"))
       .sort()
       .map((name) => `test/${level}/${name}`)
-      .map((name) => describeFile(name, level, readFileSync(join(project, name), "utf8")));
-    const shares = (file: TestFile): boolean =>
-      [levels[level].needs, "cloud"].includes(file.needs) && !file.spoils;
-    return [...files.filter(shares), ...files.filter((file) => !shares(file))];
+      .map((name) => describeFile(name, level, readFileSync(join(project, name), "utf8")))
+      .sort((a, b) => rank(a) - rank(b));
   });
 }

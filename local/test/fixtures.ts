@@ -1,12 +1,14 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { withSetting } from "../../cli/update/stack-file";
+import { buildImages } from "../../images";
 import { project, state } from "../../lib/paths";
-import { serviceNames } from "../../settings/schema";
 import { withEmptyCluster } from "../empty-cluster";
-import { leastNodes, nodeCount } from "../node/node";
-import { servicesOverlay } from "../services-overlay";
+import { startCluster } from "../node";
+import { leastNodes, nodeCount, nodesOf } from "../node/node";
+import { baseOverlay } from "../services-overlay";
 import { prepareTools, up } from "../up";
+import { deployAllServices } from "./all-services";
 import type { Need } from "./levels";
 
 /** Runs tests, with these environment variables added. */
@@ -30,22 +32,31 @@ async function withDefaultReleases(work: Work): Promise<void> {
   await work({ ...(await up({ stack: "aio", cluster: "local", file })), GENESTACK_TEST_STACK_FILE: file });
 }
 
+/** One node, whose registry has a small image with a shell. */
+async function withNode(work: Work): Promise<void> {
+  const env = await prepareTools("local", nodesOf(1));
+  await startCluster(await buildImages(["genestack.local/haproxy:3.0"]));
+  await work(env);
+}
+
+/** The services that the clients of test/ha call. With more, pods that start together starve those clients on shared cores. */
+export const deploySmallBase = (): Promise<Record<string, string>> =>
+  up({ stack: "base", cluster: "local", overlay: baseOverlay(["keystone", "glance", "placement"]) });
+
 export const fixtures: Record<Need, (work: Work) => Promise<void>> = {
   nothing: (work) => work({}),
   tools: withTools,
+  node: (work) => withEmptyCluster(() => withNode(work)),
   // Unless the file follows others that have a cloud.
   cloud: (work) => withCloud("aio", work),
   aio: (work) => withCloud("aio", work),
   // On a cluster of its own, because removed services leave their data behind.
-  "all-services": (work) =>
-    withEmptyCluster(async () => {
-      const overlay = servicesOverlay(serviceNames);
-      await work(await up({ stack: "aio", cluster: "local", overlay }));
-    }),
+  "all-services": (work) => withEmptyCluster(async () => work(await deployAllServices())),
   // For upgrades, which need an older release than the shipped one.
   "default-releases": (work) => withEmptyCluster(() => withDefaultReleases(work)),
   // The test starts the cluster itself.
   "empty-cluster": (work) => withTools((env) => withEmptyCluster(() => work(env))),
+  "small-base": (work) => withEmptyCluster(async () => work(await deploySmallBase())),
   "three-nodes": (work) =>
     (nodeCount() ?? Infinity) < leastNodes("base")
       ? withEmptyCluster(() => withCloud("base", work))

@@ -30,9 +30,6 @@ export function summarize(files: TestFile[], results: Map<TestFile, Result>): st
     const errors = new Set(
       own.flatMap((file) => results.get(file)?.errors ?? []).map((error) => `  ${error}`),
     );
-    // Unit tests have one result for all files.
-    if (level === "unit" && passed.length === 0)
-      return [`unit: ${failed.length > 0 ? "FAILED, see above" : "NOT RUN"}`, ...errors];
     return [
       `${level}: ${passed.length} of ${own.length} passed, ${duration(0, time)}`,
       ...(failed.length > 0 ? [`${level}: FAILED: ${failed.join(", ")}`, ...errors] : []),

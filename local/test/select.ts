@@ -2,7 +2,7 @@ import { isAbsolute, normalize, relative } from "node:path";
 import { UserError } from "../../lib/error";
 import { didYouMean } from "../../lib/nearest";
 import { project } from "../../lib/paths";
-import type { TestFile } from "./files";
+import { crashCheck, type TestFile } from "./files";
 import { levels, type Need } from "./levels";
 
 export function ofLevels(files: TestFile[], names: string[]): TestFile[] {
@@ -29,24 +29,14 @@ export function matching(files: TestFile[], patterns: string[]): TestFile[] {
   return files.filter((file) => matched.includes(file));
 }
 
-/** One of several runs of consecutive files that take about equally long, given as `2/12`. */
-export function partOf(files: TestFile[], part: string): TestFile[] {
-  const [, number = 0, count = 0] = (/^(\d+)\/(\d+)$/.exec(part) ?? []).map(Number);
-  if (number < 1 || number > count)
-    throw new UserError(`PART=${part}`, { remedy: "a part and the number of parts, such as PART=2/16" });
-  const total = files.reduce((sum, { level }) => sum + levels[level].minutes, 0);
-  let start = 0;
-  return files.filter(({ level }) => {
-    const index = Math.floor((start / total) * count);
-    start += levels[level].minutes;
-    return index === number - 1;
-  });
-}
+const served = (need: Need): Need => (need === "cloud" ? "aio" : need);
 
-function satisfies(provided: Need, needed: Need): boolean {
-  if (needed === "empty-cluster") return false;
-  const served = (need: Need): Need => (need === "cloud" ? "aio" : need);
-  return served(provided) === served(needed) || (provided === "all-services" && needed === "cloud");
+/** Whether a file can run after a group's files, on their fixture. */
+function canJoin(group: TestFile[], file: TestFile): boolean {
+  const provided = group[0]!.needs;
+  if (file.name === crashCheck) return !["nothing", "tools", "node"].includes(provided);
+  if (file.needs === "empty-cluster" || group.some(({ spoils }) => spoils)) return false;
+  return served(provided) === served(file.needs) || (provided === "all-services" && file.needs === "cloud");
 }
 
 /** Splits files into runs that share the fixture of their first file. */
@@ -54,7 +44,7 @@ export function byFixture(files: TestFile[]): TestFile[][] {
   const groups: TestFile[][] = [];
   for (const file of files) {
     const group = groups.at(-1);
-    if (group && !group.at(-1)!.spoils && satisfies(group[0]!.needs, file.needs)) group.push(file);
+    if (group && canJoin(group, file)) group.push(file);
     else groups.push([file]);
   }
   return groups;

@@ -17,6 +17,7 @@ import { kubeconfig } from "../../local/kubeconfig";
 import { network } from "../../local/node/node";
 import { cloudSettings } from "../../settings/read";
 import type { SettingsInput } from "../../settings/schema";
+import { pki } from "../../local/node/pki";
 import { type ApiServer, startApiServer } from "../support/api-server";
 import { installedPulumi, startBareCluster } from "../support/bare-cluster";
 import { kubectl, make, startJob } from "../support/cloud";
@@ -44,7 +45,7 @@ let env: Record<string, string>;
 
 before(async () => {
   await startBareCluster(cloudSettings(settings), 1);
-  other = await startApiServer(join(folder, "other"));
+  other = await startApiServer(join(folder, "other"), pki);
   await exportCommit(released, old);
   await exportCommit("HEAD", current);
   const config = Object.entries(settings).map(([key, value]) => [`genestack:${key}`, value]);

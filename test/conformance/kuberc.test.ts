@@ -5,6 +5,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { kubectl } from "../../cli/kubectl";
 import { run } from "../../lib/run";
+import { useApiServer } from "../support/api-server";
+
+useApiServer();
 
 const preferences = {
   apiVersion: "kubectl.config.k8s.io/v1beta1",

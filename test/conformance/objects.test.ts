@@ -1,3 +1,4 @@
+// @needs aio
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { attempt } from "../../lib/run";

@@ -1,3 +1,4 @@
+// @needs node
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { run } from "../../lib/run";

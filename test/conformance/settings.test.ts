@@ -4,8 +4,11 @@ import fc from "fast-check";
 import { schedule } from "../../components/backup/schedule";
 import { annotations, labels, objectName } from "../../components/chart/name-settings";
 import { attempt } from "../../lib/run";
+import { useApiServer } from "../support/api-server";
 
 /* The settings must refuse what the API server refuses, and nothing else. */
+
+useApiServer();
 
 const samples = (text: fc.Arbitrary<string>) => [...new Set(fc.sample(text, { seed: 1, numRuns: 150 }))];
 

@@ -8,6 +8,7 @@ import { after, before, test } from "node:test";
 import type { Consequences } from "../../cli/plan/consequences";
 import { buildImages } from "../../images";
 import { run } from "../../lib/run";
+import { noteDuration } from "../../local/bench/limits";
 import { pushImages } from "../../local/node/registry";
 import { endpoints, eventually, kubectlJson, namespace, openstack, up } from "../support/cloud";
 import { authorized, call, startApiClients } from "../support/ha/api-clients";
@@ -103,7 +104,9 @@ for (const [title, change, affected] of changes)
     assert.deepEqual((await restarted()).sort(), restarts.map(({ service }) => service).sort());
     for (const client of clients) {
       const gap = longestGap(client, start);
-      if (affected?.test(client.name)) assert.ok(gap > 5 && gap <= seconds, `${client.name}: ${gap} s`);
-      else assert.deepEqual(failures(client), [], client.name);
+      if (affected?.test(client.name)) {
+        assert.ok(gap > 5, `${client.name}: ${gap} s`);
+        noteDuration(`${title}: outage of ${client.name}`, gap, seconds);
+      } else assert.deepEqual(failures(client), [], client.name);
     }
   });

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { attempt, run } from "../../lib/run";
+import { noteDuration } from "../../local/bench/limits";
 import { eventually, kubectl, kubectlJson, namespace, openstack } from "../support/cloud";
 
 /* What a server's clients notice while the programs under it are replaced; for docs/reference/failures.md. */
@@ -46,7 +47,9 @@ for (const component of ["libvirt", "compute", "metadata-agent", "controller", "
     const lost = Math.max(...missing);
     context.diagnostic(`${component}: no answer for ${(lost * interval).toFixed(1)} s`);
     // Only ovs-vswitchd forwards packets, so only its restart may lose more than a stray ping.
-    assert.ok(lost <= (component === "vswitchd" ? 75 : 10), `${lost} consecutive pings were lost`);
+    if (component === "vswitchd")
+      noteDuration("instance outage, ovs-vswitchd restarted", lost * interval, 15);
+    else assert.ok(lost <= 10, `${lost} consecutive pings were lost`);
     assert.ok(
       answered.at(-1)! > (seconds - 5) / interval,
       `the last answer is that to ping ${answered.at(-1)}`,

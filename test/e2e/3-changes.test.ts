@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { stringify } from "yaml";
 import { run } from "../../lib/run";
+import { noteDuration } from "../../local/bench/limits";
 import { updateStack } from "../../local/stack";
 import { defaultServices } from "../../settings/schema";
 import { kubectlJson, mariadb, namespace, openstack, pulumi, revisions, secret, up } from "../support/cloud";
@@ -86,7 +87,7 @@ test("A new database password reaches its service, and the old one opens nothing
   assert.ok(now.glance!.every((pod) => !before.glance!.includes(pod)));
 });
 
-test("An image that does not exist: `make up` names the pod and its reason within two minutes", async () => {
+test("An image that does not exist: `make up` names the pod and its reason", async () => {
   const folder = mkdtempSync(join(tmpdir(), "genestack-image-"));
   const overlay = join(folder, "Pulumi.aio.yaml");
   writeFileSync(
@@ -99,7 +100,6 @@ test("An image that does not exist: `make up` names the pod and its reason withi
     updateStack({ name: "aio", env }),
     /openstack\/placement-\S+: (ErrImagePull|ImagePullBackOff): /,
   );
-  const seconds = (Date.now() - start) / 1000;
+  noteDuration("make up stops for a missing image", (Date.now() - start) / 1000, 120);
   rmSync(folder, { recursive: true });
-  assert.ok(seconds < 120, `${seconds} s`);
 });

@@ -1,38 +1,15 @@
 import assert from "node:assert/strict";
-import {
-  chmodSync,
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
+import { chmodSync, cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { after, before, describe, test } from "node:test";
-import { buildImages } from "../../images";
+import { before, describe, test } from "node:test";
 import { run } from "../../lib/run";
 import { releasedBackup } from "../fixtures/backups/released";
+import { unpackImage } from "../support/image-root";
 import { programs, python } from "../unit/scripts/python";
 
 const skip = process.getuid!() !== 0 && "needs root";
 
-let folder: string;
 let observed: Record<string, string>;
-
-/** The image has one layer, which is its largest blob. */
-async function unpackImage(): Promise<string> {
-  const [image] = await buildImages(["genestack.local/mariadb:11.8"]);
-  await run("tar", ["--extract", "--file", image!.archive], { cwd: folder });
-  const blobs = readdirSync(join(folder, "blobs/sha256")).map((name) => join(folder, "blobs/sha256", name));
-  const [layer] = blobs.sort((a, b) => statSync(b).size - statSync(a).size);
-  const root = join(folder, "root");
-  mkdirSync(root);
-  await run("tar", ["--extract", "--file", layer!], { cwd: root });
-  return root;
-}
 
 /** Downloads and decrypts the backup of 96358fd, as the restore Job does. */
 async function fetchReleasedBackup(work: string): Promise<void> {
@@ -51,9 +28,7 @@ restore_points.main("fetch", "latest", "${work}")`;
 
 describe("On three Galera nodes", { skip }, () => {
   before(async () => {
-    folder = mkdtempSync(join(tmpdir(), "genestack-galera-"));
-    const root = await unpackImage();
-    writeFileSync(join(root, "etc/hosts"), "127.0.0.1 localhost\n");
+    const root = await unpackImage("mariadb:11.8");
     cpSync(programs, join(root, "programs"), { recursive: true });
     // The copy has the mode of a temporary folder, which the user mysql cannot enter.
     chmodSync(join(root, "programs"), 0o755);
@@ -65,7 +40,6 @@ describe("On three Galera nodes", { skip }, () => {
     const output = await run("unshare", [...namespaces, "sh", "-c", start, root], { timeout: 600 });
     observed = Object.fromEntries(output.split("\n").map((line) => line.split("=")));
   });
-  after(() => rmSync(folder, { recursive: true }));
 
   test("a table of three times wsrep_max_ws_size is backed up and restored, also from an older dump", () => {
     assert.equal(observed.nodes, "3");

@@ -1,3 +1,4 @@
+// @needs small-base
 import { test } from "node:test";
 import { run } from "../../lib/run";
 import { eventually, kubectl, kubectlJson, namespace, up } from "../support/cloud";
@@ -57,8 +58,7 @@ test("All workloads are restarted one after the other, and nobody notices", asyn
   nobodyNotices(await drill({ title: "everything restarted", act }));
 });
 
-const change = (title: string, settings: Overlay) =>
-  drill({ title, act: () => up(settings, "base"), settings });
+const change = (title: string, settings: Overlay) => drill({ title, act: () => up(settings, "base") });
 
 /** Asserts only after the revert, because the next test begins with the settings of the stack file. */
 async function changeAndRevert(title: string, settings: Overlay): Promise<void> {

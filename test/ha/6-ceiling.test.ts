@@ -1,3 +1,5 @@
+// @needs small-base
+import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eventually, kubectlJson, namespace, up } from "../support/cloud";
 import { drill } from "../support/ha/drill";
@@ -30,6 +32,9 @@ test("Load takes Keystone to its ceiling, and its end back to its floor", async 
       const { ready, minReplicas } = await keystone();
       return ready === minReplicas;
     });
+    // The autoscaler still has metrics, so the low load is what removed the pods.
+    const { status } = await kubectlJson("get", "hpa", "keystone-api", "-n", namespace);
+    assert.equal(status.conditions.find(({ type }) => type === "ScalingActive").status, "True");
   } finally {
     // The next drill begins with the settings of the stack file.
     await up({}, "base");

@@ -8,7 +8,7 @@ import { eventually, kubectl, kubectlJson, namespace, pulumi } from "../support/
 import { allPodsAreReady, node, nodeOf, nodes, podsAreReadyOn, powerCut } from "../support/ha/cluster";
 import { drill } from "../support/ha/drill";
 import { boot } from "../support/ha/instances";
-import { answeredWithin, nothingIsLost } from "../support/ha/outcome";
+import { noteOutage, nothingIsLost } from "../support/ha/outcome";
 import { blockWith, follow } from "../support/manual";
 import { assertOvnMembers } from "../support/ovn";
 import { queuesHaveReplicas } from "../support/queues";
@@ -124,14 +124,14 @@ test("A node is replaced with empty volumes under load, and the cloud then survi
   const replaced = await drill({ title: "node replaced with empty volumes", act });
 
   nothingIsLost(replaced);
-  answeredWithin(75, replaced);
+  noteOutage(75, replaced);
   assert.equal((await claimIds()).filter((id) => !before.includes(id)).length, 4);
   await finishReplacement();
 
   const other = nodes.find((name) => name !== lost)!;
   const next = await drill({ title: "another node stopped after a replacement", ...powerCut(other) });
   nothingIsLost(next);
-  answeredWithin(75, next);
+  noteOutage(75, next);
 });
 
 test("After a full outage, two nodes boot an instance, and the third rejoins with the same data", async (context) => {

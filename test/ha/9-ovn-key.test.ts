@@ -57,10 +57,12 @@ async function rotateOvnKey(): Promise<void> {
   const key = await currentKey();
   for (const replica of all) {
     assert.equal((await connect(replica, key, ["list-dbs"])).code, 0, replica.pod);
-    // With TLS 1.3, the client reads the alert or fails to write, whichever comes first.
-    const { code, stderr } = await connect(replica, old, ["list-dbs"]);
+    // With TLS 1.3, the client sometimes fails to write before it has read the alert.
+    const { code } = await eventually(`${replica.pod} names the reason`, 60, async () => {
+      const result = await connect(replica, old, ["list-dbs"]);
+      return (result.code === 0 || result.stderr.includes("unknown ca")) && result;
+    });
     assert.notEqual(code, 0, replica.pod);
-    assert.match(stderr, /stream_ssl\|WARN/, replica.pod);
   }
 }
 

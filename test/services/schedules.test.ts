@@ -14,7 +14,7 @@ for host, port in (("keystone-api", 5000), ("heat-api", 8004)):
 
 test("Every CronJob succeeds at its first attempt", async (context) => {
   const all = await kubectlJson<{ items: any[] }>("get", "cronjobs", "--all-namespaces");
-  // Only a template, which test/e2e/5-restore-time.test.ts runs.
+  // Only a template, which test/e2e/5-restore.test.ts runs.
   const items = all.items.filter(({ metadata }) => metadata.name !== "backup-direct-restore");
   assert.ok(items.some(({ metadata }) => metadata.name === "backup-points"));
   for (const { metadata } of items) await startJob(metadata.name, `now-${metadata.name}`, metadata.namespace);

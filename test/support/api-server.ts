@@ -1,10 +1,11 @@
 import { spawn } from "node:child_process";
-import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { after, before } from "node:test";
 import { run } from "../../lib/run";
-import { kubeconfig as localKubeconfig } from "../../local/kubeconfig";
 import { apiServer } from "../../local/node/node";
-import { pki } from "../../local/node/pki";
+import { issueCertificates } from "../../local/node/pki";
 import { eventually } from "./cloud";
 
 export interface ApiServer {
@@ -15,15 +16,14 @@ export interface ApiServer {
 }
 
 /**
- * A second cluster, without nodes, on the loopback. It has the local cluster's certificates and context name, so only its
- * contents tell the two apart.
+ * A cluster without nodes or controllers, on the loopback. Its context has the same name as the local cluster's.
+ *
+ * @param certificates the folder of another cluster's certificates, which it then shares. Default: new ones.
  */
-export async function startApiServer(folder: string): Promise<ApiServer> {
-  mkdirSync(folder, { recursive: true });
-  const copy = (name: string) => {
-    copyFileSync(join(pki, name), join(folder, name));
-    return join(folder, name);
-  };
+export async function startApiServer(folder: string, certificates?: string): Promise<ApiServer> {
+  const pki = join(folder, "pki");
+  if (certificates) cpSync(certificates, pki, { recursive: true });
+  else await issueCertificates(pki);
   const [client, peer] = ["http://127.0.0.1:22379", "http://127.0.0.1:22380"];
   const flags = {
     etcd: {
@@ -39,12 +39,12 @@ export async function startApiServer(folder: string): Promise<ApiServer> {
       "endpoint-reconciler-type": "none",
       "secure-port": "26443",
       "service-cluster-ip-range": "10.96.0.0/16",
-      "tls-cert-file": copy("apiserver.crt"),
-      "tls-private-key-file": copy("apiserver.key"),
-      "client-ca-file": copy("ca.crt"),
+      "tls-cert-file": join(pki, "apiserver.crt"),
+      "tls-private-key-file": join(pki, "apiserver.key"),
+      "client-ca-file": join(pki, "ca.crt"),
       "service-account-issuer": "https://kubernetes.default.svc",
-      "service-account-key-file": copy("service-accounts.pub"),
-      "service-account-signing-key-file": copy("service-accounts.key"),
+      "service-account-key-file": join(pki, "service-accounts.pub"),
+      "service-account-signing-key-file": join(pki, "service-accounts.key"),
     },
   };
   const processes = Object.entries(flags).map(([program, values]) =>
@@ -57,14 +57,29 @@ export async function startApiServer(folder: string): Promise<ApiServer> {
   const signal = (name) => processes.forEach((process) => process.kill(name));
   const stop = () => signal("SIGKILL");
   const kubeconfig = join(folder, "kubeconfig");
-  const local = readFileSync(localKubeconfig, "utf8");
+  const local = readFileSync(join(pki, "admin.kubeconfig"), "utf8");
   writeFileSync(kubeconfig, local.replace(apiServer(), "https://127.0.0.1:26443"));
   const kubectl = (...args: string[]) => run("kubectl", ["--kubeconfig", kubeconfig, ...args]);
-  await eventually("the second API server", 120, () => kubectl("get", "namespace", "kube-system")).catch(
+  await eventually("the API server", 120, () => kubectl("get", "namespace", "kube-system")).catch(
     (error: unknown) => {
       stop();
       throw error;
     },
   );
   return { kubeconfig, kubectl, signal, stop };
+}
+
+/** Starts one for the tests of a file, and makes it the cluster of their commands. */
+export function useApiServer(): void {
+  const folder = mkdtempSync(join(tmpdir(), "genestack-api-server-"));
+  let server: ApiServer | undefined;
+  before(async () => {
+    server = await startApiServer(folder);
+    process.env.KUBECONFIG = server.kubeconfig;
+    await server.kubectl("create", "namespace", "openstack");
+  });
+  after(() => {
+    server?.stop();
+    rmSync(folder, { recursive: true });
+  });
 }

@@ -1,11 +1,10 @@
 import { programText } from "../../components/service/program";
 import { hasScript } from "../../components/service/script-files";
-import { sql } from "./cloud";
+import { liveRelease, restoredRelease, schemaOf, sql } from "./schemas";
 
 /* Runs what a restore changes before the swap, on empty copies of the services' real tables. */
 
 const drop = "DROP DATABASE IF EXISTS test_restored; DROP DATABASE IF EXISTS live_restored";
-export const dropCopies = () => sql(drop);
 
 interface Case {
   /** Inserts the rows of the backup. */
@@ -34,16 +33,18 @@ export async function safeguard(
   const files = [`${database}-prepare.sql`, `${database}-safeguard.sql`].filter(hasScript);
   const script = files.map(programText).join("");
   const tables = new Set([...script.matchAll(/^-- Tables: (.*)$/gm)].flatMap(([, line]) => line!.split(" ")));
-  const copies = [...tables].map((table) => `CREATE TABLE \`${table}\` LIKE ${database}.\`${table}\`;`);
-  const fill = (name: string, rows: string) =>
-    `CREATE DATABASE ${name}; USE ${name}; ${copies.join("")} ${rows};`;
+  const fill = (name: string, release: string, rows: string) => {
+    const schema = schemaOf(database, release);
+    const copies = [...tables].map((table) => `CREATE TABLE \`${table}\` LIKE ${schema}.\`${table}\`;`);
+    return `CREATE DATABASE ${name}; USE ${name}; ${copies.join("")} ${rows};`;
+  };
   const output = await sql(`${drop}; SET sql_mode = '', NAMES utf8mb4;
-    ${fill("live_restored", live)}
+    ${fill("live_restored", liveRelease, live)}
     CREATE TABLE restores SELECT 'earlier' AS name;
     CREATE TABLE findings (kind TEXT, id TEXT, remedy TEXT, name TEXT, owners TEXT,
       restore TEXT DEFAULT 'earlier', db TEXT DEFAULT 'test_restored', outcome TEXT DEFAULT 'frozen');
     ${earlier ? `INSERT findings (kind, id, remedy) VALUES ${earlier};` : ""}
-    ${fill("test_restored", restored)}
+    ${fill("test_restored", restoredRelease, restored)}
     SET @name = 'test_restored', @live = 'live_restored';
     ${programText("safeguard-procedures.sql").replaceAll(" genestack.", " live_restored.")}
     ${script.replaceAll(` ${database}.`, " live_restored.")}

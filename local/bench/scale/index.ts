@@ -2,8 +2,8 @@ import { availableParallelism } from "node:os";
 import { project } from "../../../lib/paths";
 import { step } from "../../../lib/progress";
 import { run } from "../../../lib/run";
+import { baseOverlay } from "../../services-overlay";
 import { up } from "../../up";
-import { overlayWith } from "../base";
 import { type Figures, timer } from "../figures";
 import { startComputes, startProxies } from "./agents";
 import { hostsBetween } from "./hosts";
@@ -16,7 +16,7 @@ const services = ["keystone", "glance", "placement", "neutron", "nova"];
 function overlay(healInterval: number): string {
   const single = { replicas: { min: 1, max: 1 } };
   const config = { "nova.conf": { DEFAULT: { heal_instance_info_cache_interval: healInterval } } };
-  return overlayWith(services, {
+  return baseOverlay(services, {
     ...Object.fromEntries(services.map((service) => [service, single])),
     nova: { ...single, computeGroups: { simulated: { label: { simulated: "true" }, config } } },
     nodes: { compute: { tolerations: [taint] } },

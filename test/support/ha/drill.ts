@@ -1,8 +1,8 @@
+import { after } from "node:test";
 import { isApiClient } from "../../../local/bench/drills";
 import { withClientPriority } from "../../../local/node/cgroups";
 import { sleep } from "../../../local/node/process";
 import { endpoints, eventually, pulumi } from "../cloud";
-import type { Overlay } from "../preview";
 import { startApiClients } from "./api-clients";
 import { allPodsAreReady } from "./cluster";
 import { failures, longestGap, type Loop } from "./loop";
@@ -23,11 +23,12 @@ export interface Drill {
   patience?: number;
   /** Names of clients that may have to wait until it is mended. Default: none. */
   mayWait?: RegExp;
-  /** Of the stack, where the act has changed them. */
-  settings?: Overlay;
 }
 
-/** Runs a drill with all clients, reports it in a line, and sees that the stack wants no change afterwards. */
+// Once for each file, which leaves the stack with the settings that it found.
+after(nothingToChange);
+
+/** Runs a drill with all clients, and reports it in a line. */
 export const drill = (what: Drill): Promise<Outcome> => withClientPriority(() => runDrill(what));
 
 async function runDrill(what: Drill): Promise<Outcome> {
@@ -45,7 +46,6 @@ async function runDrill(what: Drill): Promise<Outcome> {
     await Promise.all(loops.map(({ stop }) => stop()));
     const outcome = { title: what.title, detected, ...(await judge(loops, writer, publisher, start)) };
     report(outcome);
-    await nothingToChange(what.settings);
     return outcome;
   } finally {
     await Promise.all(loops.map(({ stop }) => stop()));
@@ -97,8 +97,8 @@ async function judge(loops: Loop[], writer: Writer, publisher: Publisher, start:
 }
 
 /** No setting of the stack's undoes what a failover has done. */
-async function nothingToChange(settings?: Overlay): Promise<void> {
-  const { code, stdout, stderr } = await pulumi(["preview", "--expect-no-changes"], settings, "base");
+async function nothingToChange(): Promise<void> {
+  const { code, stdout, stderr } = await pulumi(["preview", "--expect-no-changes"], {}, "base");
   if (code !== 0) throw new Error(`the stack wants changes:\n${stdout}\n${stderr}`);
 }
 

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
-import { type DrillResult, keepResult } from "../../../local/bench/drills";
+import { type DrillResult, drillResults } from "../../../local/bench/drills";
+import { noteDuration } from "../../../local/bench/limits";
 
 /** What a drill has shown, with what went wrong. */
 export interface Outcome extends DrillResult {
@@ -20,10 +21,10 @@ export function nobodyNotices(outcome: Outcome): void {
   assert.deepEqual(outcome.failedApiCalls, []);
 }
 
-/** No client waits longer than that, of those whose names match. */
-export function answeredWithin(seconds: number, { gaps }: Outcome, clients = /./): void {
-  const late = Object.entries(gaps).filter(([name, gap]) => clients.test(name) && gap > seconds);
-  assert.deepEqual(late, []);
+/** Notes the longest outage of the clients whose names match, with its limit in seconds. */
+export function noteOutage(limit: number, { title, gaps }: Outcome, clients = /./): void {
+  const matching = Object.entries(gaps).flatMap(([name, gap]) => (clients.test(name) ? gap : []));
+  noteDuration(title, Math.max(...matching), limit);
 }
 
 /** Prints a line, and keeps it for `make bench STACK=base`. */
@@ -37,5 +38,5 @@ export function report({ errors, failedApiCalls, ...result }: Outcome): void {
     `  ${title}: ${found}longest gaps: ${cells.join(", ")}; lost: ${lost.writes} writes, ${lost.publishes} publishes`,
   );
   for (const error of errors.slice(0, 10)) console.log(`    ${error}`);
-  keepResult(result);
+  drillResults.add(result);
 }

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
-import { afterEach, test } from "node:test";
-import { dropCopies, safeguard } from "../support/safeguards";
+import { test } from "node:test";
+import { safeguard } from "../support/safeguards";
+import { useSchemas } from "../support/schemas";
 
 /* What keeps the services from acting on outdated rows after a restore. */
 
-afterEach(dropCopies);
+useSchemas();
 
 const nova = (rows) => safeguard("nova", rows);
 const instances = "INSERT instances (uuid, host, deleted) VALUES";

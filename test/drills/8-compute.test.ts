@@ -4,16 +4,24 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { before, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { gatewayPorts } from "../../cli/nodes/gateways";
 import { agentPods, waitUntilReady } from "../../cli/nodes/kubernetes";
 import { attempt, run } from "../../lib/run";
+import { runInCeph } from "../../local/ceph/daemons";
 import { clusterNodes } from "../../local/node/node";
 import type { Api } from "../support/api";
 import { startBaseWithCeph } from "../support/base-with-ceph";
+import { assertVerified, clonesOf } from "../support/ceph";
 import { eventually, kubectl, namespace } from "../support/cloud";
 import {
+  attach,
+  backUpAndRestore,
   boot,
+  checksum,
+  createVolume,
   deleteInstance,
+  fill,
   imageNamed,
   type Instance,
   ssh,
@@ -21,12 +29,14 @@ import {
   untilActive,
   untilStatus,
 } from "../support/instances";
-import { lowIdleLoad } from "../support/low-idle-load";
+import { lowIdleLoad, slowProbes } from "../support/low-idle-load";
 import { blockWith, follow } from "../support/manual";
 import { inProject, takeBackup } from "../support/operator";
 
+/* `base` on three nodes with Ceph: a node is drained, instances move with their volumes, and a node is lost and removed. */
+
 let api: Api;
-/** The node with the router's gateway. */
+/** The node with the router's gateway, and at the end the lost one. */
 let node: string;
 let router: string;
 let running: Instance[];
@@ -77,7 +87,7 @@ async function connectTunnels(): Promise<void> {
 before(async () => {
   api = await startBaseWithCeph({
     ...lowIdleLoad,
-    "genestack:services": ["keystone", "glance", "placement", "neutron", "nova"],
+    "genestack:cinder": { patches: slowProbes },
   });
   await connectTunnels();
   const { networks } = await api("network", "GET /v2.0/networks?name=external");
@@ -199,21 +209,87 @@ test("A migration that fails stops the drain with its reason, before the gateway
   });
   const { code, stderr } = await genestack("drain", node, "--yes");
   await deleteInstance(api, pinned);
+  await api("compute", `POST /os-aggregates/${aggregate.id}/action`, { remove_host: { host: node } });
   assert.equal(code, 1);
   assert.match(stderr, new RegExp(`instance ${pinned.id} .*live-migrate failed .*No valid host`));
   assert.equal(await isGateway(), true);
+  await succeed("undrain");
+});
+
+let instance: Instance;
+let volume: string;
+let written: string;
+
+test("genestack verify passes", async (context) => context.diagnostic((await assertVerified()).text));
+
+test("An instance with an attached volume is live-migrated under a ping", async (context) => {
+  const { id: image } = await imageNamed(api, "guest");
+  instance = await boot(api, { imageRef: image });
+  assert.ok((await clonesOf(image)).includes(`vms/${instance.id}_disk`));
+  const bootId = await ssh(instance, "echo kept >/root/file; sync; cat /proc/sys/kernel/random/boot_id");
+  volume = await createVolume(api);
+  await attach(api, instance, volume);
+  written = await fill(instance, "/dev/vdb");
+
+  const source = instance.host;
+  const stopPing = startPing(context, instance.address);
+  await act(instance, { "os-migrateLive": { host: null, block_migration: "auto" } });
+  instance = await untilActive(api, instance.id);
+  await sleep(10_000);
+  const lost = await stopPing();
+
+  assert.notEqual(instance.host, source);
+  assert.ok(lost <= 25);
+  assert.equal(await ssh(instance, "cat /proc/sys/kernel/random/boot_id"), bootId);
+  assert.equal(await checksum(instance, "/dev/vdb"), written);
+});
+
+test("Nova snapshots it inside Ceph, and Cinder backs up a volume", async () => {
+  const osd = ["volumes", "vms", "images"].map((pool) => `profile rbd pool=${pool}`).join();
+  await runInCeph("ceph", "auth", "caps", "client.cinder", "mon", "profile rbd", "osd", osd);
+  const { image_id } = await act(instance, { createImage: { name: "snapshot" } });
+  await untilStatus(api, "image", `/v2/images/${image_id}`, "active");
+  await untilActive(api, instance.id);
+  const restored = await backUpAndRestore(api, volume);
+  const command = `rbd export volumes/volume-${restored} - | head -c 4194304 | sha256sum`;
+  assert.equal((await runInCeph("sh", "-c", command)).trim(), written);
+});
+
+test("An instance is evacuated from a stopped node, with its root disk and its volume", async (context) => {
+  node = instance.host;
+  const start = Date.now();
+  await run("genestack", ["local", "node", "stop", node.at(-1)!], { timeout: 300 });
+  // The node also ran a third of the control plane, and perhaps the only cinder-volume. See docs/configure/ceph.md.
+  await run("kubectl", ["taint", "node", node, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"]);
+  await eventually("only its nova-compute is down, and cinder-volume is up", 900, async () => {
+    const { services: computes } = await api("compute", "GET /os-services?binary=nova-compute");
+    const { services: volumes } = await api("block-storage", "GET /os-services?binary=cinder-volume");
+    return (
+      computes.every(({ host, state }: any) => (state === "down") === (host === node)) &&
+      Date.parse(`${volumes[0].updated_at}Z`) > start + 60_000
+    );
+  });
+  await eventually("the instance runs on another node", 900, async () => {
+    const { server } = await api("compute", `GET /servers/${instance.id}`);
+    if (server["OS-EXT-STS:task_state"]) return false;
+    if (server["OS-EXT-SRV-ATTR:host"] !== node) return true;
+    context.diagnostic(`evacuation requested in the status ${server.status}`);
+    await act(instance, { evacuate: {} });
+  });
+  instance = await untilActive(api, instance.id);
+  assert.equal(await ssh(instance, "cat /root/file"), "kept");
+  assert.equal(await checksum(instance, "/dev/vdb"), written);
+  // The stopped node held the exclusive locks.
+  assert.notEqual(await fill(instance, "/dev/vdb"), written);
+  context.diagnostic(`usable ${Math.round((Date.now() - start) / 1000)} s after the node stopped`);
 });
 
 test("A node that no label selects is removed only after its Node is deleted", async () => {
   assert.match(
-    (await genestack("remove", node, "--yes")).stderr,
+    (await genestack("remove", instance.host, "--yes")).stderr,
     /nothing was changed:\n {2}no label of its own/,
   );
-  node = clusterNodes().at(-1)!.name;
-  await run("genestack", ["local", "node", "stop", node.at(-1)!], { timeout: 300 });
   await kubectl("delete", "node", node);
-  // It also ran a third of the control plane.
-  await eventually("Nova lists it as down", 290, async () => (await service()).state === "down");
   await succeed("remove");
   assert.equal(await service(), undefined);
   await eventually("its agents are deleted", 60, async () => (await agents()).length === 0);

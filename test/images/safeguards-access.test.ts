@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
-import { afterEach, test } from "node:test";
+import { test } from "node:test";
 import { scriptNames } from "../../components/service/script-files";
-import { dropCopies, findings, safeguard } from "../support/safeguards";
+import { findings, safeguard } from "../support/safeguards";
+import { useSchemas } from "../support/schemas";
 
 /* Current facts that protect access or data win over a backup, and what has no current row is frozen. */
 
-afterEach(dropCopies);
+useSchemas();
 
 for (const database of scriptNames.flatMap((name) => /^(\w+)-safeguard\.sql$/.exec(name)?.[1] ?? []))
   test(`The safeguards of ${database} need only the tables that they name, and find nothing in empty ones`, async () => {

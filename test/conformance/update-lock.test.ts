@@ -1,4 +1,3 @@
-// @needs cloud
 import assert from "node:assert/strict";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,7 +10,7 @@ import { startApiServer } from "../support/api-server";
 import { eventually } from "../support/cloud";
 import { inSandbox, plainProject } from "../support/sandbox";
 
-/* How long an update holds the lock. A small program runs on a second API server, which only its provider knows. */
+/* How long an update holds the lock. A small program runs on an API server that only its provider knows. */
 
 const folder = mkdtempSync(join(tmpdir(), "genestack-update-lock-"));
 let server;

@@ -1,10 +1,10 @@
-// @needs cloud
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { before, test } from "node:test";
 import { volumeBackend } from "../../components/openstack/cinder/backends";
 import { volumeBackup } from "../../components/openstack/cinder/backup";
 import { imageStore } from "../../components/openstack/glance/stores";
-import { kubectl, namespace } from "../support/cloud";
+import { run } from "../../lib/run";
+import { inRoot, unpackImage } from "../support/image-root";
 
 /* Each storage type that the settings accept, with commands that fail if our images lack what it needs. */
 
@@ -24,8 +24,14 @@ const needs: Record<string, string[]> = {
 };
 const needNothing = ["none", "file", "posix"];
 
-const succeed = (workload: string, commands: string[]) =>
-  assert.doesNotReject(kubectl("exec", "-n", namespace, workload, "--", "sh", "-exc", commands.join("\n")));
+const roots: Record<string, string> = {};
+before(async () => {
+  roots.openstack = await unpackImage("openstack:2026.1");
+  roots.libvirt = await unpackImage("libvirt:11.3");
+});
+
+const succeed = (image: string, commands: string[]) =>
+  assert.doesNotReject(run(...inRoot(roots[image], ["set -x", ...commands].join("\n"))));
 
 test("Every type of store, backend and backup is listed", () => {
   const types = [imageStore, volumeBackend, volumeBackup].flatMap(({ options }) =>
@@ -35,10 +41,9 @@ test("Every type of store, backend and backup is listed", () => {
 });
 
 for (const [type, commands] of Object.entries(needs))
-  test(`The OpenStack image supports the type ${type}`, () => succeed("deployment/cinder-api", commands));
+  test(`The OpenStack image supports the type ${type}`, () => succeed("openstack", commands));
 
-test("The libvirt image supports rbd disks", () => succeed("daemonset/nova-libvirt", [qemuRbd]));
+test("The libvirt image supports rbd disks", () => succeed("libvirt", [qemuRbd]));
 
-for (const workload of ["nova-libvirt", "nova-compute"])
-  test(`${workload} supports vTPMs`, () =>
-    succeed(`daemonset/${workload}`, [...has("swtpm", "swtpm_setup"), "id tss"]));
+for (const image of ["libvirt", "openstack"])
+  test(`The ${image} image supports vTPMs`, () => succeed(image, [...has("swtpm", "swtpm_setup"), "id tss"]));
