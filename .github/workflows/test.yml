@@ -5,6 +5,7 @@ on:
   workflow_call:
     inputs:
       target: { type: string, required: true }
+      name: { type: string, required: true }
 permissions: { contents: read }
 jobs:
   test:
@@ -32,3 +33,8 @@ jobs:
       - uses: actions/setup-node@v5
         with: { node-version: "20" }
       - run: make ${{ inputs.target || 'test' }}
+      - if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v4
+        with:
+          name: results-${{ inputs.name || 'test' }}
+          path: test/results.tsv
