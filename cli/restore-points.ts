@@ -1,5 +1,5 @@
 import { UserError } from "../lib/error";
-import { type CronJob, findCronJob, JobFailed, type PodSpec, runJob } from "./jobs";
+import { type CronJob, findCronJob, type PodSpec, runJob } from "./jobs";
 import { withProgress } from "./output";
 
 /* Restore points are known to the pods that make them: what is asked about them here is asked in a Job like theirs. */
@@ -56,9 +56,7 @@ export async function restorePoints(schedule: CronJob): Promise<Listed[]> {
     container.command = [python!, program!, "list"];
     delete pod.initContainers;
   };
-  const output = await withProgress("Listing the backups", () => runJob(schedule, asLister)).catch(
-    partialList,
-  );
+  const output = await withProgress("Listing the backups", () => runJob(schedule, asLister));
   return output
     .split("\n")
     .filter(isEntry)
@@ -66,17 +64,6 @@ export async function restorePoints(schedule: CronJob): Promise<Listed[]> {
 }
 
 const isEntry = (line: string): boolean => line.startsWith("{");
-
-/** In clouds that earlier versions deployed, the listing ends at the first unreadable backup. */
-function partialList(error: unknown): string {
-  if (!(error instanceof JobFailed)) throw error;
-  const lines = error.output.split("\n");
-  if (!lines.some(isEntry)) throw error;
-  console.error(
-    `warning: older backups are not listed: ${lines.filter((line) => !isEntry(line)).join("\n")}`,
-  );
-  return error.output;
-}
 
 /** What a cloud loses that gets the data of a moment, or only that of some services. */
 export async function lossSince(schedule: CronJob, moment: string, services?: string[]): Promise<string> {

@@ -168,5 +168,3 @@ export const schema = z.strictObject({
 export type Settings = z.output<typeof schema>;
 /** As people write them. */
 export type SettingsInput = z.input<typeof schema>;
-/** @public */
-export type { ServiceSettings } from "../components/service/settings";

@@ -5,7 +5,6 @@ import { messageOf, UserError } from "../../lib/error";
 import { objectsOf } from "./documents";
 import { withoutForeignHooks } from "./hooks";
 import type { Values } from "./json";
-import { type Launcher, withLaunchersHidden } from "./launchers";
 import { DEFAULT_KUBE_VERSION, type KubeObject } from "./object";
 import { applyPatches, type Patch, type Warn } from "./patch";
 import { chartArchive, type RemoteChart } from "./remote-chart";
@@ -27,8 +26,6 @@ export interface RenderArgs {
   values?: Values;
   /** Changes to the rendered objects, in order. */
   patches?: Patch[];
-  /** Parts of commands that patches do not see. */
-  launchers?: Launcher[];
   transformers?: Transformers;
   /** A last change to the objects, after patches and transformers. `rendered` is unpatched. Content hashes in names follow it. */
   postRender?: (objects: KubeObject[], rendered: KubeObject[]) => KubeObject[];
@@ -94,13 +91,7 @@ export function prepareObjects(
   const { namespace, transformers } = args;
   const objects = withoutForeignHooks(objectsOf(documents, chartName(args.chart), namespace));
   const rendered = withResources(objects, transformers?.resources, namespace);
-  const patched = withLaunchersHidden(
-    rendered,
-    args.launchers ?? [],
-    (bare) => applyPatches(bare, args.patches, warn),
-    warn,
-  );
-  const changed = transform(patched, transformers);
+  const changed = transform(applyPatches(rendered, args.patches, warn), transformers);
   const prepared = renameChanged(rendered, args.postRender?.(changed, rendered) ?? changed);
   args.check?.(prepared);
   return prepared;

@@ -35,7 +35,7 @@ const isReplaced = (daemonSet: string, others: string): string =>
 const lastSchedule = "kube_cronjob_status_last_schedule_time";
 const lastSuccess = "(kube_cronjob_status_last_successful_time or kube_cronjob_created)";
 
-/** test/drills/8-alerts.test.ts requires a fault for each. Add new ones last: JSON patches address rules by index. */
+/** test/drills/8-alerts.test.ts requires a fault for each. */
 export const alerts = (brokers: number) =>
   ({
     ApiDown: {

@@ -8,7 +8,6 @@ import type { VolumeValues, WorkloadValues } from "./values";
 
 /* A client has one CA file. If it calls both internal and public endpoints, that file needs the CAs of both. */
 
-/** The chart sorts volumes and init containers by name. A late one keeps the indexes that JSON patches use. */
 const name = "trust-bundle";
 
 /** Inlined without its comments, so that the pod needs no further ConfigMap. */

@@ -37,8 +37,6 @@ export interface ServiceDescription<Options = Configuration> {
   config: Options;
   /** Deprecated options that `config` still needs. Previews do not warn of them. */
   deprecatedOptions?: string[];
-  /** Wrappers in its commands that patches do not see; see chart/launchers.ts. */
-  launchers?: string[][];
   /** Files that only those pods read that name them, after the first one and with the same options. */
   overlays?: Record<string, Groups>;
   /**
@@ -333,7 +331,6 @@ export function wsgi(
       "--harakiri=300",
       "--log-x-forwarded-for",
       ...more,
-      // New arguments go last: JSON patches address the others by index.
       `--set=application=${application}`,
     ],
   };

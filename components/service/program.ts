@@ -49,10 +49,7 @@ export function withImports(programs: string[]): string[] {
   return [...all];
 }
 
-/**
- * Lets Python import these modules by name: a driver that an option names, or an application that 96358fd loaded with
- * `--module`, since a patch may copy that command.
- */
+/** Lets Python import these modules by name, such as a driver that an option names. */
 export const importable = (...modules: string[]) => ({
   env: [{ name: "PYTHONPATH", value: PROGRAMS }],
   volumes: { programs: programs(...modules) },

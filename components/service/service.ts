@@ -19,7 +19,6 @@ import { hostDatabasePolicies } from "./host-network";
 import { decoupleJobs } from "./job-config";
 import { limitsSecrets } from "./limits";
 import type { DatabaseMetrics } from "./metrics";
-import { manyFiles } from "./program";
 import { withProgramFolders } from "./program-folders";
 import { reconfiguredComponents } from "./reconfigured";
 import { internalUrl } from "./service-url";
@@ -197,7 +196,6 @@ export class OpenStackService extends pulumi.ComponentResource {
         namespace: args.namespace,
         values: withProgramFolders(values),
         patches: args.patches,
-        launchers: [manyFiles, ...(description.launchers ?? [])],
         transformers: { resources: hostDatabasePolicies(values, args.database) },
         // After the patches: one that opens all of a service's NetworkPolicies must not open memcached.
         postRender: (objects, rendered) => [

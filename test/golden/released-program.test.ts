@@ -5,7 +5,7 @@ import { project } from "../../lib/paths";
 import type { Step } from "../support/preview";
 import { inSandbox, plainProject } from "../support/sandbox";
 
-/* `make lint` compiles this program. test/plugins/package.test.ts has the one for commit 96358fd. */
+/* `make lint` compiles this program. */
 
 const program = JSON.stringify(join(project, "test/fixtures/programs/8a40adf"));
 const files = { "Pulumi.yaml": plainProject, "index.ts": `export * from ${program};\n` };

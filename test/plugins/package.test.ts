@@ -1,13 +1,5 @@
 import assert from "node:assert/strict";
-import {
-  copyFileSync,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -55,27 +47,6 @@ test("It has the pages that its messages name", () => {
     citedPages().filter(({ target }) => !existsSync(join(folder, "node_modules/genestack", target))),
     [],
   );
-});
-
-test("A program for commit 96358fd compiles and previews", async () => {
-  copyFileSync(join(project, "test/fixtures/programs/96358fd.ts.txt"), join(folder, "index.ts"));
-  // Only node16 reads the package's `exports`.
-  for (const module of ["commonjs", "node16"])
-    await execute(
-      "npx",
-      "tsc",
-      "--noEmit",
-      "--strict",
-      "--skipLibCheck",
-      "--target",
-      "es2022",
-      "--module",
-      module,
-      "index.ts",
-    );
-  writeFileSync(join(folder, "Pulumi.yaml"), "name: own\nruntime: nodejs\n");
-  await execute("pulumi", "stack", "init", "released");
-  assert.match(await execute("pulumi", "preview"), /freezer-chart\/Deployment\/openstack\/freezer-api/);
 });
 
 test("It has the image definitions, and not the local cluster", async () => {

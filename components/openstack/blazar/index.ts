@@ -70,7 +70,6 @@ export function blazar({
         scales: false,
       },
     },
-    launchers: [launcher],
     migrations: {
       "db-sync": [
         `${environment}/bin/blazar-db-manage`,

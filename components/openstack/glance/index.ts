@@ -183,7 +183,6 @@ export function glance({
     messaging: true,
     clients: [keyManagerClient],
     limits,
-    launchers: [launcher(usesS3)],
     workloads: {
       api: {
         ...(usesRbd ? rbdClient(server) : server),

@@ -97,7 +97,6 @@ export function masakari({
       },
       ...instances?.workloads,
     },
-    launchers: [launcher],
     checksUpgrades: true,
     migrations: { "db-sync": [`${environment}/bin/masakari-manage`, "db", "sync"] },
     jobOptions: {},

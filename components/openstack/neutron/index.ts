@@ -15,7 +15,7 @@ import { endpoints } from "./definition";
 import { metrics } from "./metrics";
 import { policies } from "./policies";
 import { networkOf, type NeutronSpec } from "./settings";
-import { launchers, metadataAgent, neutronWorkloads, ovnRepair, ovnSync } from "./workloads";
+import { metadataAgent, neutronWorkloads, ovnRepair, ovnSync } from "./workloads";
 
 /** `Given` is inferred: the configuration as it is written. */
 export interface NeutronArgs<Given = {}> extends OpenStackServiceArgs<Checked<"neutron", Given>>, Network {
@@ -97,7 +97,6 @@ export function neutron(args: NeutronSurroundings) {
     policies: policies(args.release),
     clients: ["nova", "placement", ...(args.named ? ["designate"] : [])],
     workloads: { ...neutronWorkloads(args), "metadata-agent": metadataAgent(args, metadata) },
-    launchers: Object.values(launchers),
     // The check of 2024.2 crashes with that release's SQLAlchemy.
     checksUpgrades: args.release !== "2024.2",
     // Whatever a release removes from the schema stayed in Newton's (2016): before the rollout is the time for all of it.

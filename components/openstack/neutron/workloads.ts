@@ -14,7 +14,7 @@ import type { NeutronSurroundings } from "./index";
 const files = ["neutron.conf", "ml2_conf.ini"];
 const withFiles = files.map((file) => `--config-file=/etc/neutron/${file}`);
 
-export const launchers = {
+const launchers = {
   server: pythonCommand("auth_middleware.py", `${PROGRAMS}/neutron_server.py`),
   agent: pythonCommand("metadata_agent.py"),
   maintenance: pythonCommand("ovn_maintenance.py"),

@@ -11,10 +11,10 @@ const file = "nova-ironic.conf";
 const port = 6385;
 
 /** By which Nova hands out the machines of Ironic: a nova-compute for all of them, with a file of its own. */
-export const bareMetal = (region: string, keystoneUrl: string, shared: string[]) =>
+export const bareMetal = (region: string, keystoneUrl: string) =>
   ({
     workloads: {
-      "compute-ironic": novaCompute([...shared, file], {
+      "compute-ironic": novaCompute([file], {
         // Two would both think that all machines are theirs.
         ...{ kind: "StatefulSet", scales: false, maxUnavailable: undefined },
         env: [

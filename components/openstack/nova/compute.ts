@@ -18,6 +18,7 @@ import {
   migrationOptions,
   serversMove,
 } from "./migration";
+import { computeFile } from "./program-files";
 
 const nodes = labels.optional();
 
@@ -89,13 +90,10 @@ export const usualNodes: Record<Compute["driver"], Record<string, string>> = {
 /**
  * A nova-compute on each compute node, and a libvirtd where the driver wants one. A node of a group has the nova-compute
  * of its group, and no other.
- *
- * @param shared files that every nova-compute reads after nova.conf
  */
 export function computeWorkloads(
   compute: Compute,
   groups: Record<string, ComputeGroup> = {},
-  shared: string[] = [],
   vencrypt = true,
 ) {
   const labels = compute.nodes ?? usualNodes[compute.driver];
@@ -108,13 +106,13 @@ export function computeWorkloads(
   const ofGroups = names.map((name, index): [string, Workload] => [
     `compute-${name}`,
     // A node with the labels of two groups is of the one that is named first.
-    on([...shared, groupFile(name)], {
+    on([groupFile(name)], {
       labels: { ...labels, ...groups[name]!.label },
       without: taken.slice(0, index),
     }),
   ]);
   return {
-    compute: on(shared, { labels, without: taken }),
+    compute: on([], { labels, without: taken }),
     ...(Object.fromEntries(ofGroups) as Record<`compute-${string}`, Workload>),
     ...(compute.driver === "libvirt"
       ? { libvirt: { ...libvirt(compute, vencrypt), nodes: { labels } } }
@@ -130,7 +128,7 @@ const env: EnvValues[] = [
 
 /** It takes no request from anyone but the queue, knows nothing of the databases, and is one per node. */
 export function novaCompute(further: string[], options: Partial<Workload>): Workload {
-  const files = ["nova.conf", ...further];
+  const files = ["nova.conf", computeFile, ...further];
   const command = [
     `${environment}/bin/nova-compute`,
     ...files.map((file) => `--config-file=/etc/nova/${file}`),

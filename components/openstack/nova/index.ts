@@ -28,7 +28,7 @@ import { consolePorts } from "./libvirt";
 import { certificates, certificatesJob, serversMove } from "./migration";
 import { nodeCertificates } from "./node-certificates";
 import { policies } from "./policies";
-import { fileLayout, schedulerFile } from "./program-files";
+import { apiFile, programFiles, schedulerFile } from "./program-files";
 import { reservationFilters } from "./reservations";
 import { scaleDownGuard, scaleDownGuardPolicy } from "./scale-down-guard";
 import { computeOf, libvirtImageOf, type NovaSpec } from "./settings";
@@ -178,15 +178,14 @@ export function nova(args: NovaSurroundings) {
   const consoleUrl = args.exposed?.novncproxy?.publicUrl ?? originOf("nova-novncproxy", novnc.port, args);
   const driver = computeOptions(compute);
   const applications = wsgiApplications(args.release);
-  const { programFiles, computeFiles, apiFiles } = fileLayout((args.patches ?? []).length > 0);
-  const ofApis = ["nova.conf", ...apiFiles];
-  const machines = args.bareMetal ? bareMetal(region, keystone.internalUrl, computeFiles) : undefined;
+  const ofApis = ["nova.conf", apiFile];
+  const machines = args.bareMetal ? bareMetal(region, keystone.internalUrl) : undefined;
   const isLibvirt = compute.driver === "libvirt";
   const vnc = args.config?.["nova.conf"]?.vnc;
   const logLevels = args.config?.["nova.conf"]?.DEFAULT?.default_log_levels;
   const limits = args.config?.["nova.conf"]?.quota?.driver === "nova.quota.UnifiedLimitsDriver";
   const vencrypt = isLibvirt && usesVencrypt(vnc);
-  const agents = computeWorkloads(compute, computeGroups, computeFiles, vencrypt);
+  const agents = computeWorkloads(compute, computeGroups, vencrypt);
   const certified =
     isLibvirt && compute.nodeCertificates && serversMove(compute)
       ? nodeCertificates(agents, compute, args)

@@ -7,8 +7,8 @@ import type { OwnGroups } from "../../service/description";
  */
 
 export const schedulerFile = "nova-scheduler.conf";
-const computeFile = "nova-compute.conf";
-const apiFile = "nova-api.conf";
+export const computeFile = "nova-compute.conf";
+export const apiFile = "nova-api.conf";
 
 const same = (value: OptionValue): OptionValue => value;
 
@@ -76,22 +76,4 @@ const api: OwnGroups = {
   },
 };
 
-interface FileLayout {
-  programFiles: Record<string, OwnGroups>;
-  /** What nova-compute and the APIs read after nova.conf. */
-  computeFiles: string[];
-  apiFiles: string[];
-}
-
-/**
- * A patch may replace nova.conf, its volume or a command line, and expects the options of nova-compute and the APIs in that file.
- * So they stay there if Nova has any patch.
- */
-export function fileLayout(isPatched: boolean): FileLayout {
-  if (isPatched) return { programFiles: { [schedulerFile]: scheduler }, computeFiles: [], apiFiles: [] };
-  return {
-    programFiles: { [schedulerFile]: scheduler, [computeFile]: compute, [apiFile]: api },
-    computeFiles: [computeFile],
-    apiFiles: [apiFile],
-  };
-}
+export const programFiles = { [schedulerFile]: scheduler, [computeFile]: compute, [apiFile]: api };

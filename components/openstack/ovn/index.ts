@@ -8,7 +8,7 @@ import { nodeCaVolume } from "../../service/node-ca";
 import { withProgramFolders } from "../../service/program-folders";
 import type { Network } from "./network";
 import { ovnIdentity, ovnPorts } from "./access";
-import { ovnLaunchers, ovnValues } from "./ovn-values";
+import { ovnValues } from "./ovn-values";
 import { keepVolumeTemplates, sizeVolumes } from "./ovn-volumes";
 import { rbacPatches } from "./rbac";
 
@@ -72,7 +72,6 @@ export class Ovn extends pulumi.ComponentResource {
         namespace,
         values: withProgramFolders(ovnValues({ ...args, ...this })),
         patches: [...(args.patches ?? []), ...(args.nodeCertificates ? rbacPatches : [])],
-        launchers: ovnLaunchers,
         check: (objects) => {
           this.rendered = objects;
         },

@@ -271,8 +271,6 @@ function vswitchd({ images, datapath, providerNetworks }: Args): WorkloadValues 
 
 const sbctlOptions = (keys: string[]): string[] => ["env", `OVN_SBCTL_OPTIONS=${keys.join(" ")}`];
 
-export const ovnLaunchers = [manyFiles, sbctlOptions(tls), sbctlOptions(nodeTls)];
-
 /** Turns what OVN says into flows of the node's Open vSwitch, over sockets in its folder: it needs no powers for that. */
 function controller({ southbound, ...args }: Args, role: "gateway" | "host"): WorkloadValues {
   const { datapath, tunnel, tunnelNetwork, mtu, providerNetworks } = args;

@@ -329,16 +329,6 @@ test("limits that Keystone keeps are asked for where an operator chooses the dri
   assert.doesNotMatch(conf, /oslo_limit/);
 });
 
-test("with a patch, nova.conf has all options of nova-compute and the APIs, and no other file overrides it", () => {
-  const patches = [{ target: { kind: "ConfigMap", name: "nova-conf" }, patch: {} }];
-  const config = { "nova.conf": { api: { max_limit: 5 } } };
-  const { files, workloads } = valuesOf({ compute: kvm, bareMetal: true, patches }, { config });
-  assert.match(files["nova.conf"]!, /^virt_type = kvm$/m);
-  assert.match(files["nova.conf"]!, /^max_limit = 5$/m);
-  assert.deepEqual(workloads.compute!.command.slice(-1), ["--config-file=/etc/nova/nova.conf"]);
-  assert.doesNotMatch(JSON.stringify({ files, workloads }), /nova-(compute|api)\.conf/);
-});
-
 test("QEMU requires the stack's console certificate only if the proxy presents it", () => {
   const cases: [object, boolean][] = [
     [{}, true],
