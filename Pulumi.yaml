@@ -25,6 +25,9 @@ config:
   genestack:moveToCluster:
     description: UID of the namespace kube-system in a cluster that the cloud may move to. Any other new cluster is refused.
     default: ""
+  genestack:skipChecks:
+    description: IDs of the checks whose findings are wrong for your cluster. A check that guards data cannot be skipped.
+    default: []
   genestack:nodes:
     description: Node labels and tolerations for control-plane, compute and network pods.
     default: {}

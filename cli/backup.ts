@@ -1,15 +1,15 @@
 import type { JsonOption } from "./command";
+import { recordSuccess, runRequest } from "./jobs";
 import { printJson, table, withProgress } from "./output";
 import {
   findSchedule,
   isReadable,
   type Listed,
-  makeRestorePoint,
   noBackups,
   type RestorePoint,
   restorePoints,
 } from "./restore-points";
-import { warnOfUnfinishedRestore } from "./restore/unfinished";
+import { warnOfUnfinishedRestore } from "./warnings";
 
 export async function backup(action: "list" | undefined, { json }: JsonOption): Promise<number> {
   const schedule = await findSchedule();
@@ -21,7 +21,12 @@ export async function backup(action: "list" | undefined, { json }: JsonOption): 
     else console.log(found.length > 0 ? tableOf(found) : "There are no backups yet.");
     return 0;
   }
-  const output = (await withProgress("Backing up the databases", () => makeRestorePoint(schedule))).trim();
+  const output = (
+    await withProgress("Backing up the databases", () =>
+      runRequest(schedule, { action: "save", why: "by hand" }),
+    )
+  ).trim();
+  await recordSuccess(schedule);
   // Null if the cloud has no databases yet.
   if (json) printJson({ name: /^\d{8}T\d{6}Z(?=: )/m.exec(output)?.[0] ?? null, output });
   else console.log(output);

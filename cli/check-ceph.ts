@@ -1,9 +1,10 @@
 import { checkInput, usedPools } from "../components/ceph/pools";
+import { keyringFindings } from "../components/checks/ceph";
+import { defineCheck, type Finding } from "../components/checks/check";
 import { pullSecretName } from "../components/install/image-pull-secret";
-import type { Finding } from "../components/preflight";
 import { programText } from "../components/service/program";
 import { messageOf } from "../lib/error";
-import { specOf } from "../settings/footprints";
+import { type Spec, specOf } from "../settings/footprints";
 import { imageOf } from "../settings/images";
 import { controlPlanePlacement } from "../settings/placement";
 import type { Settings } from "../settings/schema";
@@ -11,7 +12,16 @@ import { Interrupted } from "./command";
 import { runScriptPod } from "./script-pod";
 
 /** Runs the test of monitors, keys and pools that an update runs as the Job ceph-check. */
-export async function cephFindings(settings: Settings): Promise<Finding[]> {
+export const cephAccess = defineCheck({
+  id: "ceph-access",
+  ensures: "Ceph accepts each key for its pool",
+  needs: ["kubectl"],
+  // The pod cannot start without the keyrings, which another check reports.
+  run: async ({ kubectl }, { settings }: Spec) =>
+    (await keyringFindings(settings, kubectl)).length > 0 ? [] : cephFindings(settings),
+});
+
+async function cephFindings(settings: Settings): Promise<Finding[]> {
   const pools = usedPools(specOf(settings));
   if (!pools[0]) return [];
   const { content, volumes } = checkInput(pools);

@@ -1,8 +1,16 @@
-import { readCluster } from "../components/preflight/cluster";
-import { textOf } from "../components/preflight/finding";
-import { findingsOn } from "../components/preflight/requirements";
-import { footprintOf } from "../settings/footprints";
-import { cephFindings } from "./check-ceph";
+import { checksFor } from "../components/checks";
+import {
+  type Report,
+  runChecks,
+  textOfFinding,
+  textOfFindings,
+  textOfNotRun,
+} from "../components/checks/run";
+import { liveCloud } from "../components/live/facts";
+import { kubectl } from "../lib/kube/client";
+import { specOf } from "../settings/footprints";
+import { checkTogether } from "../settings/together";
+import { cephAccess } from "./check-ceph";
 import type { JsonOption, StackOption } from "./command";
 import { settingsOf } from "./images/stack";
 import { paint, printJson, withProgress } from "./output";
@@ -10,19 +18,26 @@ import { chooseStack } from "./stack";
 
 export async function check(options: StackOption & JsonOption): Promise<number> {
   const stack = await chooseStack(options.stack);
-  const settings = await settingsOf(stack);
-  const findings = await withProgress("Checking the cluster", async () => {
-    const cluster = await readCluster(settings);
-    const found = await findingsOn(cluster, { settings, footprint: footprintOf(settings) }, undefined, stack);
-    // The pod that tests Ceph cannot start without the keyrings.
-    return cluster.ceph?.length ? found : [...found, ...(await cephFindings(settings))];
+  const spec = specOf(await settingsOf(stack));
+  checkTogether(spec.settings, spec.footprint);
+  const checks = [...checksFor(spec.settings), cephAccess];
+  const report = await withProgress("Checking the cluster", async () => {
+    // One error for a cluster that does not answer, instead of one for each check.
+    await kubectl(["get", "--raw=/version"], { timeout: 10 });
+    return runChecks(checks, { ...liveCloud(kubectl), stack: () => stack }, spec);
   });
-  if (options.json) printJson({ stack, findings });
-  else if (findings.length === 0)
-    console.log(paint("green", `The cluster meets the requirements of stack "${stack}".`));
-  else
+  if (options.json) printJson({ stack, ...report });
+  else print(stack, report);
+  return report.findings.length > 0 || report.notRun.some(({ hasFailed }) => hasFailed) ? 1 : 0;
+}
+
+function print(stack: string, { findings, advice, notRun }: Report): void {
+  for (const finding of advice) console.error(`warning: ${textOfFinding(finding)}`);
+  if (notRun.length > 0) console.error(textOfNotRun(notRun));
+  if (findings.length > 0)
     console.log(
-      paint("red", `Unmet requirements of stack "${stack}": ${findings.length}`) + textOf(findings),
+      paint("red", `Unmet requirements of stack "${stack}": ${findings.length}`) + textOfFindings(findings),
     );
-  return findings.length === 0 ? 0 : 1;
+  else if (!notRun.some(({ hasFailed }) => hasFailed))
+    console.log(paint("green", `The cluster meets the requirements of stack "${stack}".`));
 }

@@ -1,10 +1,9 @@
 import type { KubeObject } from "../components/chart/object";
 import type { Probe } from "../components/service/definition";
 import { UserError } from "../lib/error";
-import { kubectlWith } from "../lib/kubectl";
+import { kubectl, list } from "../lib/kube/client";
 import { apiPorts } from "../releases/services";
 import { services } from "../settings/services";
-import { kubectl, list } from "./kubectl";
 import type { ScriptPod } from "./script-pod";
 
 /** An API has a service type, and a dashboard a URL. */
@@ -25,10 +24,9 @@ export const adminPassword = {
 };
 
 export async function discover(isInternal: boolean): Promise<RunningCloud> {
-  // Reports a missing kubeconfig or an unreachable cluster, with its fix.
-  await kubectlWith([], 30)("get", "--raw=/version");
   const hasRoutes = (await kubectl(["api-versions"])).includes("gateway.networking.k8s.io/");
   const objects = await list(
+    kubectl,
     `deployments,statefulsets${hasRoutes ? ",httproutes.gateway.networking.k8s.io" : ""}`,
     "--selector=app.kubernetes.io/part-of=genestack",
   );

@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { KubeObject } from "../components/chart/object";
-import { UserError } from "../lib/error";
-import { attemptKubectl, runKubectl } from "../lib/kube-context";
-import { detached, list, namespace, noPrompt, retrySeconds, withRetries } from "./kubectl";
+import { type BackupRequest, podFor } from "../components/backup/steps";
+import { messageOf, UserError } from "../lib/error";
+import { detached, find, kubectl, list, namespace, readJson } from "../lib/kube/client";
+import { KubeError } from "../lib/kube/error";
+import { blockerOf, type CronJob, type Job, outcomeOf, type PodSpec } from "../lib/kube/objects";
+import { retrySeconds, withRetries } from "../lib/kube/retry";
 
 export class JobFailed extends UserError {
   constructor(readonly output: string) {
@@ -10,56 +12,38 @@ export class JobFailed extends UserError {
   }
 }
 
-export interface CronJob {
-  spec: { jobTemplate: { spec: JobSpec } };
-}
-export interface Container {
-  name?: string;
-  command: string[];
-  env?: { name: string; value?: string }[];
-}
-interface JobSpec {
-  template: { metadata: object; spec: { initContainers?: Container[]; containers: [Container] } };
-  [field: string]: unknown;
-}
+export const findCronJob = (name: string): Promise<CronJob | undefined> => find(kubectl, "cronjobs", name);
 
-export async function findCronJob(name: string): Promise<CronJob | undefined> {
-  const args = ["get", "cronjob", "--namespace", namespace, name, "--ignore-not-found", "--output=json"];
-  const json = await runKubectl(args, { timeout: 60 });
-  return json.trim() === "" ? undefined : (JSON.parse(json) as CronJob);
-}
-
-export type PodSpec = JobSpec["template"]["spec"];
+export const podOf = ({ spec }: CronJob): PodSpec => spec.jobTemplate.spec.template.spec;
 
 /**
- * Runs a Job as the schedule would, changed a little, and returns what it wrote. The pod keeps the CronJob's nodeSelector and
- * tolerations, and the labels that its NetworkPolicies select.
+ * Runs a Job as the CronJob would, but with this pod, and returns its log. The pod keeps the labels that the CronJob's
+ * NetworkPolicies select.
  *
  * @param signal deletes the Job
  */
-export async function runJob(
-  schedule: CronJob,
-  change: (pod: PodSpec) => void,
-  signal?: AbortSignal,
-): Promise<string> {
-  const spec = structuredClone(schedule.spec.jobTemplate.spec);
-  change(spec.template.spec);
+export async function runJob(cronJob: CronJob, pod: PodSpec, signal?: AbortSignal): Promise<string> {
+  const { spec } = cronJob.spec.jobTemplate;
   const object = {
     apiVersion: "batch/v1",
     kind: "Job",
-    metadata: { generateName: "backup-by-hand-", namespace },
+    metadata: { generateName: "backup-by-hand-" },
     // Should nobody be left to delete it.
-    spec: { ...spec, backoffLimit: 0, ttlSecondsAfterFinished: 3600 },
+    spec: {
+      ...spec,
+      template: { ...spec.template, spec: pod },
+      backoffLimit: 0,
+      ttlSecondsAfterFinished: 3600,
+    },
   };
   const create = ["create", "--filename=-", "--output=name"];
-  const job = (await runKubectl(create, { ...detached, input: JSON.stringify(object) })).trim();
+  const job = (await kubectl(create, { ...detached, input: JSON.stringify(object) })).trim();
   try {
-    const isDone = await ended(job, signal);
-    const logs = ["logs", "--namespace", namespace, job, "--all-containers", "--tail=-1"];
-    if (isDone) return await withRetries(() => runKubectl(logs, detached), retrySeconds.logs, signal);
+    const readLog = (): Promise<string> => kubectl(["logs", job, "--all-containers", "--tail=-1"], detached);
+    if (await hasSucceeded(job, signal)) return await withRetries(readLog, retrySeconds.logs, signal);
     // This fails at the first container that never started.
-    const { stdout, stderr } = await attemptKubectl(logs, detached);
-    throw new JobFailed((stdout || stderr).trim());
+    const log = await readLog().catch((error: KubeError) => error.stdout || error.message);
+    throw new JobFailed(log.trim());
   } finally {
     await deleteJob(job);
   }
@@ -67,29 +51,22 @@ export async function runJob(
 
 /** Only warns, because an error would hide the Job's result. */
 async function deleteJob(job: string): Promise<void> {
-  const remove = ["delete", "--namespace", namespace, job, "--wait=false", "--ignore-not-found", noPrompt];
-  await withRetries(() => runKubectl(remove, detached), retrySeconds.cleanup).catch(() =>
+  const remove = ["delete", job, "--wait=false", "--ignore-not-found"];
+  await withRetries(() => kubectl(remove, detached), retrySeconds.cleanup).catch(() =>
     console.error(`warning: ${job} may still be running. Delete it: kubectl delete ${job} -n ${namespace}`),
   );
 }
 
-/** Undefined until the Job has ended. */
-export function outcomeOf({ status }: KubeObject): "Complete" | "Failed" | undefined {
-  const conditions: { type: string; status: string }[] = status?.conditions ?? [];
-  return (["Complete", "Failed"] as const).find((type) =>
-    conditions.some((condition) => condition.type === type && condition.status === "True"),
-  );
-}
-
-/** Waits for its end, and tells whether it has succeeded. */
-async function ended(job: string, signal?: AbortSignal): Promise<boolean> {
-  const get = ["get", "--namespace", namespace, job, "--output=json"];
+/** Waits for its end. */
+async function hasSucceeded(job: string, signal?: AbortSignal): Promise<boolean> {
+  const read = (): Promise<Job> => readJson(kubectl, ["get", job, "--output=json"], detached);
+  const selector = `--selector=batch.kubernetes.io/job-name=${job.split("/").pop()}`;
   let reported: string | undefined;
   for (;;) {
-    const json = await withRetries(() => runKubectl(get, detached), retrySeconds.status, signal);
-    const outcome = outcomeOf(JSON.parse(json) as KubeObject);
+    const outcome = outcomeOf(await withRetries(read, retrySeconds.status, signal));
     if (outcome) return outcome === "Complete";
-    const blocker = await blockerOf(job);
+    const [pod] = await list(kubectl, "pods", selector).catch(() => []);
+    const blocker = pod && blockerOf(pod);
     if (blocker?.reason === "CreateContainerConfigError")
       throw new UserError("the Job cannot start", {
         why: blocker.message,
@@ -103,25 +80,28 @@ async function ended(job: string, signal?: AbortSignal): Promise<boolean> {
   }
 }
 
-interface Blocker {
-  reason: string;
-  message: string;
-}
+/** Runs a request in a pod like those of one of the backups' CronJobs, and returns its log. */
+export const runRequest = (cronJob: CronJob, request: BackupRequest, signal?: AbortSignal): Promise<string> =>
+  runJob(cronJob, podFor(request, podOf(cronJob)), signal);
 
-const blockingReasons = [
-  "Unschedulable",
-  "ImagePullBackOff",
-  "InvalidImageName",
-  "CreateContainerConfigError",
-];
+/** The lines of a log that are JSON objects. */
+export const entriesIn = <Entry>(log: string): Entry[] =>
+  log
+    .split("\n")
+    .filter((line) => line.startsWith("{"))
+    .map((line) => JSON.parse(line) as Entry);
 
-/** Why the Job's pod does not start. Kubernetes would keep it pending without a time limit. */
-async function blockerOf(job: string): Promise<Blocker | undefined> {
-  const selector = `--selector=batch.kubernetes.io/job-name=${job.split("/").pop()}`;
-  const [pod] = await list("pods", selector).catch(() => []);
-  const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = pod?.status ?? {};
-  const waiting = [...initContainerStatuses, ...containerStatuses].flatMap(
-    ({ state }) => state.waiting ?? [],
-  );
-  return [...conditions, ...waiting].find(({ reason }: Blocker) => blockingReasons.includes(reason));
+/** Lets a run by hand count for `genestack status` and the alerts, as a scheduled one does. */
+export async function recordSuccess({ metadata }: CronJob): Promise<void> {
+  const patch = JSON.stringify({
+    status: { lastSuccessfulTime: new Date().toISOString().replace(/\.\d+/, "") },
+  });
+  await kubectl([
+    "patch",
+    "cronjobs",
+    metadata.name,
+    "--subresource=status",
+    "--type=merge",
+    `--patch=${patch}`,
+  ]).catch((error: unknown) => console.error(`warning: the success was not recorded: ${messageOf(error)}`));
 }

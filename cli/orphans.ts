@@ -3,8 +3,8 @@ import { type JsonOption, UsageError } from "./command";
 import { textOfConflicts } from "./orphans/conflicts";
 import { type Findings, findOrphans, type Orphan } from "./orphans/find";
 import { printJson, withLogOnStderr, withProgress } from "./output";
-import { warnOfUnfinishedRestore } from "./restore/unfinished";
 import { confirm, requireTerminal } from "./update/prompt";
+import { warnOfUnfinishedRestore } from "./warnings";
 
 export async function orphans(options: JsonOption & { remove?: boolean; yes?: boolean }): Promise<number> {
   if (options.yes && !options.remove)

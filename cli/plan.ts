@@ -1,10 +1,12 @@
+import { unfinishedRestore } from "../components/checks/backups";
+import { recentBackup } from "../components/checks/health/backups";
 import { exitCodes, type JsonOption, type StackOption } from "./command";
 import { printJson, withProgress } from "./output";
 import { consequencesOf } from "./plan/consequences";
 import { differenceFromCloud, differenceFromCommit } from "./plan/preview";
 import { foldedObjects, textOf } from "./plan/text";
-import { warnOfUnfinishedRestore } from "./restore/unfinished";
 import { chooseStack, shortName, stackFolder } from "./stack";
+import { warnOf } from "./warnings";
 
 interface PlanOptions extends StackOption, JsonOption {
   against?: string;
@@ -16,7 +18,7 @@ interface PlanOptions extends StackOption, JsonOption {
 export async function plan(options: PlanOptions): Promise<number> {
   const { against, policyPack = [] } = options;
   const stack = await chooseStack(options.stack);
-  if (against === undefined) await warnOfUnfinishedRestore();
+  if (against === undefined) await warnOf(unfinishedRestore, recentBackup);
   const difference = await withProgress("Previewing", () =>
     against === undefined
       ? differenceFromCloud(stackFolder(), stack, policyPack)

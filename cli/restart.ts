@@ -1,4 +1,4 @@
-import { runKubectl } from "../lib/kube-context";
+import { kubectl } from "../lib/kube/client";
 import type { RunOptions } from "../lib/run";
 
 /**
@@ -11,7 +11,7 @@ export async function restartWorkloads(
   { minutes = 15, ...options }: Pick<RunOptions, "env" | "signal"> & { minutes?: number } = {},
 ): Promise<void> {
   const rollout = (args: string[], timeout?: number): Promise<string> =>
-    runKubectl(["rollout", ...args, "--namespace=openstack"], { ...options, timeout, finishes: true });
+    kubectl(["rollout", ...args], { ...options, timeout, finishes: true });
   if (workloads.length > 0) await rollout(["restart", ...workloads], 60);
   for (const workload of workloads) await rollout(["status", workload, `--timeout=${minutes}m`]);
 }

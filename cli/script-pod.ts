@@ -2,11 +2,12 @@ import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { KubeObject } from "../components/chart/object";
 import { PROGRAMS, programText, pythonCommand } from "../components/service/program";
 import { messageOf, UserError } from "../lib/error";
+import { detached, find, kubectl } from "../lib/kube/client";
+import { blockerOf, type Pod } from "../lib/kube/objects";
+import { retrySeconds, withRetries } from "../lib/kube/retry";
 import { Interrupted } from "./command";
-import { detached, kubectl, retrySeconds, withRetries } from "./kubectl";
 
 /** A Python script that a command runs inside the cluster. */
 export interface ScriptPod {
@@ -36,21 +37,18 @@ const signals = ["SIGINT", "SIGTERM"] as const;
 const startMinutes = 10;
 const owner = randomUUID();
 
-async function readPod(name: string): Promise<KubeObject | undefined> {
-  const json = await kubectl(["get", "pod", name, "--ignore-not-found", "--output=json"], detached);
-  return json ? (JSON.parse(json) as KubeObject) : undefined;
-}
+const readPod = (name: string): Promise<Pod | undefined> => find(kubectl, "pods", name, detached);
 
 const deletePod = (name: string, ...flags: string[]): Promise<string> =>
   kubectl(["delete", "pod", name, "--ignore-not-found", ...flags], detached);
 
 /** Another command may have replaced the pod with its own. */
-async function readOwnPod(name: string): Promise<KubeObject | undefined> {
+async function readOwnPod(name: string): Promise<Pod | undefined> {
   const pod = await readPod(name);
   return pod?.metadata.annotations?.owner === owner ? pod : undefined;
 }
 
-const pollOwnPod = (name: string): Promise<KubeObject | undefined> =>
+const pollOwnPod = (name: string): Promise<Pod | undefined> =>
   withRetries(() => readOwnPod(name), retrySeconds.status);
 
 /** @param seconds for which to retry */
@@ -59,7 +57,7 @@ const deleteOwnPod = (name: string, seconds: number): Promise<void> =>
     if (await readOwnPod(name)) await deletePod(name, "--wait=false");
   }, seconds);
 
-const hasEnded = (pod: KubeObject): boolean => ["Succeeded", "Failed"].includes(pod.status.phase);
+const hasEnded = (pod: Pod): boolean => ["Succeeded", "Failed"].includes(pod.status?.phase ?? "");
 
 /** Runs the script, and returns whether it succeeded. Ctrl-C sends it SIGTERM and waits until it has exited. */
 export async function runScriptPod(script: ScriptPod, onLine: (line: string) => void): Promise<boolean> {
@@ -113,7 +111,7 @@ async function follow(name: string, onLine: (line: string) => void): Promise<boo
   for (let pod = await started(name); pod; pod = await pollOwnPod(name)) {
     if (hasEnded(pod) && !pod.metadata.deletionTimestamp) {
       await withRetries(readLog, retrySeconds.logs);
-      return pod.status.phase === "Succeeded";
+      return pod.status?.phase === "Succeeded";
     }
     await readLog().catch(() => undefined);
     await sleep(1000);
@@ -122,14 +120,14 @@ async function follow(name: string, onLine: (line: string) => void): Promise<boo
 }
 
 /** Undefined if the pod was deleted first. */
-async function started(name: string): Promise<KubeObject | undefined> {
+async function started(name: string): Promise<Pod | undefined> {
   const deadline = Date.now() + startMinutes * 60_000;
   for (;;) {
     const pod = await pollOwnPod(name);
-    if (pod?.status.phase !== "Pending") return pod;
-    const { containerStatuses, conditions } = pod.status;
-    const { reason = "", message = "" } = containerStatuses?.[0].state.waiting ?? conditions?.[0] ?? {};
-    if (/BackOff|Error|Invalid/.test(reason) || Date.now() > deadline)
+    if (pod?.status?.phase !== "Pending") return pod;
+    const { reason = "Pending", message = "" } = blockerOf(pod) ?? {};
+    // A node may become free.
+    if (!["Pending", "Unschedulable"].includes(reason) || Date.now() > deadline)
       throw new UserError(`the pod ${name} cannot start`, { why: `${reason} ${message}` });
     await sleep(1000);
   }

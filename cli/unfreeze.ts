@@ -1,21 +1,15 @@
 import { UserError } from "../lib/error";
+import type { CronJob } from "../lib/kube/objects";
 import { withCloudLock } from "./cloud-lock";
 import { type JsonOption, UsageError } from "./command";
-import { type CronJob, runJob } from "./jobs";
+import { entriesIn, runRequest } from "./jobs";
 import { type Conflict, textOfConflicts } from "./orphans/conflicts";
 import { findOrphans } from "./orphans/find";
 import { withProgress, withResult } from "./output";
-import { type Finding, findingsIn, textOfFindings } from "./restore/findings";
-import {
-  containerWith,
-  findRestoreTemplate,
-  noRestoreTemplate,
-  runOnly,
-  runScripts,
-  scriptContainer,
-} from "./restore/template";
-import { warnOfUnfinishedRestore } from "./restore/unfinished";
+import { type Finding, textOfFindings } from "./restore/findings";
+import { findRestoreTemplate, noRestoreTemplate } from "./restore/template";
 import { confirm, requireTerminal } from "./update/prompt";
+import { warnOfUnfinishedRestore } from "./warnings";
 
 interface UnfreezeOptions extends JsonOption {
   all?: boolean;
@@ -47,17 +41,20 @@ export const unfreeze = (choices: string[], options: UnfreezeOptions): Promise<n
       requireTerminal("pass --yes");
       if (!(await confirm("Unfreeze them?"))) return undefined;
     }
-    const selection = [...choices, ...conflicts.map(({ id }) => `--except=${id}`)];
-    const unfrozen = await withCloudLock("unfreeze", () => unfreezeSelection(template, selection));
+    const except = conflicts.map(({ id }) => id);
+    const log = await withCloudLock("unfreeze", () =>
+      withProgress("Unfreezing", () => runRequest(template, { action: "unfreeze", choices, except })),
+    );
+    const unfrozen = entriesIn<Finding>(log);
     console.log(`Unfrozen: ${unfrozen.reduce((sum, { count }) => sum + count, 0)}.`);
     return { frozen, unfrozen, conflicts };
   });
 
 async function listFrozen(template: CronJob, choices: string[]): Promise<Finding[]> {
   const log = await withProgress("Listing what is frozen", () =>
-    runScripts(template, ["findings.sh", "frozen", ...choices]),
+    runRequest(template, { action: "list-frozen", choices }),
   );
-  const frozen = findingsIn(log);
+  const frozen = entriesIn<Finding>(log);
   if (frozen.length > 0 || choices.length === 0) return frozen;
   throw new UserError(`nothing that is frozen belongs to ${choices.join(", ")}`, {
     remedy: "list it with `genestack unfreeze`",
@@ -70,17 +67,4 @@ async function conflictsWithLibvirt(frozen: Finding[]): Promise<Conflict[]> {
   for (const reason of notCompared) console.error(`warning: not compared with libvirt: ${reason}`);
   if (conflicts.length > 0) console.log(`${textOfConflicts(conflicts)}\nThese stay frozen.`);
   return conflicts;
-}
-
-/** Flushes the caches, where Keystone has the users as disabled and without their roles. */
-async function unfreezeSelection(template: CronJob, selection: string[]): Promise<Finding[]> {
-  const log = await withProgress("Unfreezing", () =>
-    runJob(template, (pod) => {
-      const reach = containerWith(pod, "reach");
-      const command = reach.command.map((word) => (word === "reach" ? "flush" : word));
-      const change = scriptContainer(pod, "findings.sh", "unfreeze", ...selection);
-      runOnly(pod, [reach, change, { ...reach, name: "flush", command }]);
-    }),
-  );
-  return findingsIn(log);
 }

@@ -1,11 +1,11 @@
 import type { JsonOption, StackOption } from "./command";
 import { settingsOf } from "./images/stack";
 import { printJson, withProgress } from "./output";
-import { warnOfUnfinishedRestore } from "./restore/unfinished";
 import { chooseStack } from "./stack";
 import { componentsOf, reportOf } from "./versions/components";
 import { packageOf } from "./versions/packages";
 import { readPods } from "./versions/pods";
+import { warnOfUnfinishedRestore } from "./warnings";
 
 export async function versions(options: StackOption & JsonOption & { packages?: boolean }): Promise<number> {
   const settings = await settingsOf(await chooseStack(options.stack));

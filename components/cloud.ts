@@ -3,32 +3,21 @@ import { deferred } from "../lib/deferred";
 import { type Footprint, footprintOf } from "../settings/footprints";
 import type { Settings } from "../settings/schema";
 import { checkTogether } from "../settings/together";
-import { awaitRollouts, failUpdate, type KubeObject } from "./chart";
-import { bindCluster, type Target } from "./cluster/bind";
 import { cloudType } from "./cluster/deployed";
 import { guardDestroy } from "./cluster/destroy-guard";
-import { guardDatabasePasswords, refuseImpossibleChanges } from "./infrastructure";
 import { createBackups } from "./install/backups";
-import { checkUpdate, type Declared, smallObjectsCreated } from "./install/checks";
 import { createGateway } from "./install/gateway";
-import { handOverNodes } from "./install/hand-over-nodes";
 import { pullImages } from "./install/image-pull-secret";
 import { checkCeph, declareResources, registerObjectStorage } from "./install/jobs";
 import { createMonitoring } from "./install/monitoring";
 import { after, createFoundation } from "./install/namespaces";
 import { installOperators } from "./install/operators";
 import { placePods } from "./install/place-pods";
+import { type Declared, renderedObjects, smallObjectsCreated } from "./install/render";
 import { installCache, installDatabase, installQueue, installTokenCache } from "./install/servers";
 import { installServices } from "./install/services";
-import {
-  type Cluster,
-  fixedVolumes,
-  type Objects,
-  reapplyUnrecordedChanges,
-  rerunSupersededJobs,
-  unrecordedVersion,
-} from "./preflight";
 import { warnOfBrokenRules } from "./production-rules";
+import { beginUpdate } from "./update";
 
 export interface CloudArgs {
   /** Those of a stack file, or `cloudSettings` of a program's own. */
@@ -53,28 +42,31 @@ export class Cloud extends pulumi.ComponentResource {
     const { settings, footprint = footprintOf(settings) } = args;
     const spec = { settings, footprint };
     checkTogether(settings, footprint);
-    const { provider, target } = bindCluster(name, settings.moveToCluster, opts);
-    // Every resource waits for the checks, so that a mistake stops the program before anything is applied.
-    const declared = deferred<Declared>();
-    const checked = checkUpdate(name, spec, target, declared.promise, opts).catch(failUpdate);
+    const update = beginUpdate(name, spec, opts);
     super(
       cloudType,
       name,
       {},
       {
         ...pulumi.mergeOptions(opts, {
-          providers: [provider],
-          dependsOn: checked.then<pulumi.Resource[], never>(() => []),
+          providers: [update.provider],
+          dependsOn: update.ready.then<pulumi.Resource[], never>(() => []),
         }),
+        // They apply to every object of the cloud, whichever component creates it.
         transformations: [
           ...(opts.transformations ?? []),
-          ...transformations(settings, target, checked, declared.promise),
+          ...update.guards,
+          pullImages(settings),
+          placePods(settings),
+          ...(settings.footprint === "base" ? [warnOfBrokenRules] : []),
+          ...update.recoveries,
         ],
       },
     );
 
-    const foundation = createFoundation(settings, target, this);
-    const operators = installOperators(spec, foundation, smallObjectsCreated(checked, declared.promise));
+    const declared = deferred<Declared>();
+    const foundation = createFoundation(settings, update.target, this);
+    const operators = installOperators(spec, foundation, smallObjectsCreated(update.ready, declared.promise));
     const { internalTls } = operators;
     const database = installDatabase(spec, operators, foundation);
     const queue = installQueue(spec, operators, foundation);
@@ -82,7 +74,7 @@ export class Cloud extends pulumi.ComponentResource {
     const tokenCache = installTokenCache(spec, operators, foundation);
     const backups = createBackups(
       spec,
-      { database, cache, tokenCache, hasData: mayHaveData(checked) },
+      { database, cache, tokenCache, hasData: update.mayHaveData },
       after(foundation),
     );
     const gateway = createGateway(settings, operators, after(foundation));
@@ -97,6 +89,7 @@ export class Cloud extends pulumi.ComponentResource {
     if (settings.monitoring.enabled)
       createMonitoring(spec, { database, queue, services, internalTls }, operators.mariadb, foundation);
     declared.resolve({ database, queue, cache, services });
+    update.setRendered(declared.promise.then((components) => renderedObjects(spec, components)));
 
     this.adminPassword = services.keystone?.adminPassword;
     this.gatewayAddresses = gateway?.addresses ?? pulumi.output([]);
@@ -104,58 +97,8 @@ export class Cloud extends pulumi.ComponentResource {
       if (publicUrl) this.endpoints[name] = name === "keystone" ? `${publicUrl}/v3` : publicUrl;
       this.components[name] = { release, image };
     }
-    const binding = target.then(({ binding }) => binding);
+    const binding = update.target.then(({ binding }) => binding);
     void binding.then(({ cluster }) => cluster && guardDestroy(cluster, this, foundation.namespace));
     this.registerOutputs({ endpoints: this.endpoints, components: this.components, binding });
   }
 }
-
-/** What applies to every object of the cloud, whichever component creates it. */
-function transformations(
-  settings: Settings,
-  target: Promise<Target>,
-  checked: Promise<Cluster | undefined>,
-  declared: Promise<Declared>,
-): pulumi.ResourceTransformation[] {
-  const objects = objectsOf(target, checked);
-  return [
-    refuseImpossibleChanges(
-      () => checked.then((cluster) => (cluster ? fixedVolumes(cluster) : {})),
-      async (object) => unrecordedVersion(object, await objects),
-    ),
-    awaitRollouts(
-      async () => (await target).flags ?? [],
-      async () => (await objects).live,
-    ),
-    guardDatabasePasswords(async () => (await objects).live),
-    handOverNodes(target, checked, declared),
-    pullImages(settings),
-    placePods(settings),
-    ...(settings.footprint === "base" ? [warnOfBrokenRules] : []),
-    rerunSupersededJobs(jobsOf(checked)),
-    reapplyUnrecordedChanges(objects),
-  ];
-}
-
-/** The cloud itself reports a failed check. */
-const jobsOf = (checked: Promise<Cluster | undefined>): Promise<KubeObject[]> =>
-  checked.then(
-    (cluster) => cluster?.jobs ?? [],
-    () => [],
-  );
-
-const objectsOf = (target: Promise<Target>, checked: Promise<Cluster | undefined>): Promise<Objects> =>
-  Promise.all([target, checked]).then(
-    ([{ recorded = [] }, cluster]) => ({
-      recorded,
-      live: [cluster?.workloads, cluster?.daemonSets, cluster?.servers].flatMap((some) => some ?? []),
-    }),
-    () => ({ recorded: [], live: [] }),
-  );
-
-/** False only if the cluster is known to have no volume of the cloud. */
-const mayHaveData = (checked: Promise<Cluster | undefined>): Promise<boolean> =>
-  checked.then(
-    (cluster) => cluster === undefined || cluster.claims.length > 0,
-    () => true,
-  );

@@ -2,11 +2,11 @@ import { spawnSync } from "node:child_process";
 import { hostname } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { onExit } from "signal-exit";
-import { isLostRace, lockMetadata, lockObject, readLock, requireUnlocked } from "./cloud-lock";
+import { lockMetadata, lockObject, readLock, requireUnlocked } from "./cloud-lock";
 import { messageOf } from "./error";
-import { withContext } from "./kube-context";
-import type { Kubectl } from "./kubectl";
-import { run } from "./run";
+import { connect, type Kubectl, namespace } from "./kube/client";
+import { pinnedContext, withContext } from "./kube/context";
+import { hasReason } from "./kube/error";
 
 /** The lease outlasts two renewals that time out. */
 const seconds = { lease: 60, renewal: 5, request: 15 };
@@ -29,15 +29,15 @@ export async function holdLock(
   warn: (message: string) => void,
 ): Promise<HeldLock | undefined> {
   const holder = `\`${command}\` (PID ${process.pid} on ${hostname()})`;
-  const cluster = await withContext(flags);
-  if (!(await acquire(holder, cluster, warn))) return undefined;
+  const [kubectl, cluster] = [connect(flags), withContext(flags, await pinnedContext(flags))];
+  if (!(await acquire(holder, kubectl, warn))) return undefined;
   const renewal = new AbortController();
   const release = (): void => {
     renewal.abort();
     unlock(holder, cluster);
   };
   const removeExitHook = onExit(release);
-  void keepRenewed(holder, cluster, renewal.signal);
+  void keepRenewed(holder, kubectl, renewal.signal);
   return {
     holder,
     release: () => {
@@ -48,11 +48,9 @@ export async function holdLock(
 }
 
 /** False if the command that started this one holds the lock, or if the cloud's namespace does not exist yet. */
-async function acquire(holder: string, cluster: string[], warn: (message: string) => void): Promise<boolean> {
-  const kubectl = (args: string[], input?: string): Promise<string> =>
-    run("kubectl", [...cluster, ...args], { input, timeout: 60 });
+async function acquire(holder: string, kubectl: Kubectl, warn: (message: string) => void): Promise<boolean> {
   for (;;) {
-    const found = await requireUnlocked((...args) => kubectl(args), warn);
+    const found = await requireUnlocked(kubectl, warn);
     if (found?.spec.holderIdentity) return false;
     const lease = {
       apiVersion: "coordination.k8s.io/v1",
@@ -61,19 +59,18 @@ async function acquire(holder: string, cluster: string[], warn: (message: string
       spec: { holderIdentity: holder, acquireTime: now(), leaseDurationSeconds: seconds.lease },
     };
     try {
-      await kubectl([found ? "replace" : "create", "--filename=-"], JSON.stringify(lease));
+      await kubectl([found ? "replace" : "create", "--filename=-"], { input: JSON.stringify(lease) });
       return true;
     } catch (error) {
       if (messageOf(error).includes(`namespaces "${lockMetadata.namespace}" not found`)) return false;
-      if (!isLostRace(error)) throw error;
+      if (!hasReason(error, "Conflict")) throw error;
     }
   }
 }
 
 /** Outlasts an outage of the API server. Stops this command if the lock was taken from it, as after a suspend. */
-async function keepRenewed(holder: string, cluster: string[], signal: AbortSignal): Promise<void> {
-  const kubectl: Kubectl = (...args) =>
-    run("kubectl", [...cluster, ...args], { timeout: seconds.request, signal });
+async function keepRenewed(holder: string, patient: Kubectl, signal: AbortSignal): Promise<void> {
+  const kubectl: Kubectl = (args) => patient(args, { timeout: seconds.request, signal });
   const wasTaken = (): Promise<boolean> =>
     readLock(kubectl).then(
       // `pulumi destroy --run-program` can delete its own Lease with the namespace.
@@ -84,7 +81,7 @@ async function keepRenewed(holder: string, cluster: string[], signal: AbortSigna
     try {
       // A Pulumi program finishes when its event loop is empty.
       await sleep(seconds.renewal * 1000, undefined, { signal, ref: false });
-      await kubectl(...patchIfHeldBy(holder, "/spec/renewTime", now()));
+      await kubectl(patchIfHeldBy(holder, "/spec/renewTime", now()));
     } catch {
       if (signal.aborted || !(await wasTaken())) continue;
       console.error("error: this command has lost the cloud's lock, and stops. Run it again to continue.");
@@ -96,7 +93,7 @@ async function keepRenewed(holder: string, cluster: string[], signal: AbortSigna
 
 /** Synchronous, so that the work cannot continue after a fatal signal. If it fails, the lease expires. */
 function unlock(holder: string, cluster: string[]): void {
-  const args = [...cluster, ...patchIfHeldBy(holder, "/spec", {})];
+  const args = [...cluster, `--namespace=${namespace}`, ...patchIfHeldBy(holder, "/spec", {})];
   const options = { stdio: "ignore", timeout: seconds.request * 1000 } as const;
   // After Ctrl-C, Pulumi interrupts the program, and then its whole process group (ExecPlugin in its plugin.go).
   if (spawnSync("kubectl", args, options).signal === "SIGINT") spawnSync("kubectl", args, options);

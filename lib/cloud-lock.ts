@@ -1,28 +1,22 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { messageOf, UserError } from "./error";
-import type { Kubectl } from "./kubectl";
+import { UserError } from "./error";
+import { type Kubectl, namespace, readJson } from "./kube/client";
+import { hasReason } from "./kube/error";
+import type { Lease } from "./kube/objects";
 
 /* The Lease that a command or update holds while it changes the cloud. cloud-lock-holder.ts acquires and renews it. */
 
-export const lockMetadata = { name: "genestack-lock", namespace: "openstack" };
+export const lockMetadata = { name: "genestack-lock", namespace };
 
 /** kubectl's arguments for the Lease. */
-export const lockObject = ["lease", lockMetadata.name, `--namespace=${lockMetadata.namespace}`];
+export const lockObject = ["lease", lockMetadata.name];
 
 /** By this variable, the `pulumi up` of a command recognizes that command's lock. */
 export const holderVariable = "GENESTACK_LOCK_HOLDER";
 
-export interface Lease {
-  metadata: { resourceVersion: string };
-  /** Empty while the lock is free. */
-  spec: { holderIdentity?: string; acquireTime?: string; leaseDurationSeconds?: number };
-}
-
-/** Undefined until a command has first taken the lock. */
-export async function readLock(kubectl: Kubectl): Promise<Lease | undefined> {
-  const json = await kubectl("get", ...lockObject, "--ignore-not-found", "--output=json");
-  return json.trim() === "" ? undefined : (JSON.parse(json) as Lease);
-}
+/** Undefined until a command has first taken the lock. Its spec is empty while the lock is free. */
+export const readLock = (kubectl: Kubectl): Promise<Lease | undefined> =>
+  readJson(kubectl, ["get", ...lockObject, "--ignore-not-found", "--output=json"]);
 
 /**
  * Fails if another command holds the lock, and frees the lock of one that was killed. It tells them apart by waiting for a
@@ -52,12 +46,10 @@ const isForeign = (lease?: Lease): lease is Lease =>
 /** Does nothing if the Lease has changed meanwhile. */
 async function free(kubectl: Kubectl, { metadata: { resourceVersion } }: Lease): Promise<void> {
   const patch = JSON.stringify({ metadata: { resourceVersion }, spec: null });
-  await kubectl("patch", ...lockObject, "--type=merge", `--patch=${patch}`).catch((error: unknown) => {
-    if (!isLostRace(error)) throw error;
+  await kubectl(["patch", ...lockObject, "--type=merge", `--patch=${patch}`]).catch((error: unknown) => {
+    if (!hasReason(error, "Conflict")) throw error;
   });
 }
-
-export const isLostRace = (error: unknown): boolean => /\((Conflict|AlreadyExists)\)/.test(messageOf(error));
 
 const locked = ({ spec }: Lease): UserError =>
   new UserError("the cloud is locked, so nothing was changed", {

@@ -22,6 +22,9 @@ clusterDomain:
 moveToCluster:
   description: UID of the namespace kube-system in a cluster that the cloud may move to. Any other new cluster is refused.
   example: 0b9f3a52-6c1d-4e7a-9f10-2d8c5b7e4a11
+skipChecks:
+  description: IDs of the checks whose findings are wrong for your cluster. A check that guards data cannot be skipped.
+  example: [platform]
 imageRegistry:
   description: Registry that holds all images. If empty, the public registries are used.
   example: registry.example.org/cloud

@@ -77,6 +77,7 @@ export const schema = z.strictObject({
       "the UID of the new cluster's namespace kube-system",
     )
     .default(""),
+  skipChecks: z.array(z.string()).default([]),
   /** Labels and tolerations of control-plane, compute and network nodes. */
   nodes: nodeRoles,
   /** What leads to the services under their names. Default: something that is none of this stack's. */

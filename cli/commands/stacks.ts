@@ -4,10 +4,22 @@ import type { CliCommand } from "./base";
 /** Commands that inspect or upgrade a stack. */
 export function addStackCommands(program: CliCommand): void {
   program
+    .command("status")
+    .explain(
+      "Show whether the running cloud is healthy",
+      "Checks the workloads, OpenStack's services, quorums, nodes, backups, certificates and volumes, and names the fix of each problem.",
+      "Needs only the kubeconfig. Exits with 1 if there is a problem.",
+    )
+    .stackOption("checkCluster")
+    .jsonOption()
+    .runs(async () => (await import("../status")).status);
+
+  program
     .command("check")
     .explain(
       "Check that the cluster meets a stack's requirements",
-      "Reads the cluster and the image registries, and tests Ceph from a temporary pod. `pulumi up` runs the same checks.",
+      "Reads the cluster and the image registries, and tests Ceph from a temporary pod. `pulumi up` runs the same checks,",
+      "and also those that need the rendered objects. See docs/reference/checks.md.",
       "Exits with 1 if a requirement is not met.",
     )
     .stackOption()
@@ -76,7 +88,7 @@ export function addStackCommands(program: CliCommand): void {
     .option("--apply", "Upgrade the cloud")
     .yesOption()
     .option("--allow-changes", "Also apply pending changes that the upgrade did not cause")
-    .option("--health-timeout <seconds>", "How long to wait for all pods to be ready. Default: 300")
+    .option("--health-timeout <seconds>", "How long to wait for a healthy cloud. Default: 300")
     .jsonOption()
     .runs(async () => (await import("../upgrade")).upgrade);
 }

@@ -1,9 +1,9 @@
 import type { KubeObject } from "../../components/chart/object";
 import { isGatewayPod, openvswitchFolder } from "../../components/openstack/ovn/access";
 import { UserError } from "../../lib/error";
-import { runKubectl } from "../../lib/kube-context";
-import { list } from "../kubectl";
-import { agentPods, isReady, waitFor } from "./kubernetes";
+import { kubectl, list } from "../../lib/kube/client";
+import { isReady } from "../../lib/kube/objects";
+import { agentPods, waitFor } from "./kubernetes";
 
 /** A key of Open vSwitch's external IDs, which ovn-chassis.sh reads. */
 const mark = "genestack-drained";
@@ -16,7 +16,11 @@ export function isGateway(pods: Record<string, KubeObject>): boolean {
 
 /** One column of the matching rows of OVN's southbound database. */
 async function find(column: string, table: string, ...alternatives: string[][]): Promise<string[]> {
-  const pods = await list("pods", "--selector=app.kubernetes.io/name=ovn,app.kubernetes.io/component=sb");
+  const pods = await list(
+    kubectl,
+    "pods",
+    "--selector=app.kubernetes.io/name=ovn,app.kubernetes.io/component=sb",
+  );
   const pod = pods.find(isReady)?.metadata.name;
   if (!pod)
     throw new UserError("no pod of OVN's southbound database is ready", {
@@ -81,5 +85,4 @@ async function changeExternalIds(node: string, added: string, removed: string): 
   ]);
 }
 
-const exec = (pod: string, command: string[]): Promise<string> =>
-  runKubectl(["exec", "--namespace=openstack", pod, "--", ...command], { timeout: 60 });
+const exec = (pod: string, command: string[]): Promise<string> => kubectl(["exec", pod, "--", ...command]);

@@ -1,10 +1,10 @@
 import { UserError } from "../../lib/error";
-import { pinnedContext } from "../../lib/kube-context";
+import { pinnedContext } from "../../lib/kube/context";
 import { withCloudLock } from "../cloud-lock";
 import { exitCodes, type JsonOption, parseTimeout, UsageError } from "../command";
 import { printJson, withLogOnStderr, withProgress } from "../output";
-import { warnOfUnfinishedRestore } from "../restore/unfinished";
 import { confirm, requireTerminal } from "../update/prompt";
+import { warnOfUnfinishedRestore } from "../warnings";
 import { inspect } from "./inspect";
 import { connect, type OpenStack } from "./openstack";
 import type { Plan } from "./plan";
@@ -70,7 +70,7 @@ function planText(node: string, { steps, warnings }: Plan): string {
 }
 
 async function confirmed(verb: string, node: string): Promise<boolean> {
-  const context = (await pinnedContext()) ?? "in-cluster";
+  const context = (await pinnedContext()).name || "in-cluster";
   return confirm(`${verb} node "${node}" on cluster "${context}"?`);
 }
 

@@ -1,10 +1,11 @@
 import type { KubeObject } from "../../components/chart/object";
 import { scaleDownDisabled } from "../../components/openstack/nova/scale-down-guard";
 import { UserError } from "../../lib/error";
+import { kubectl, list } from "../../lib/kube/client";
+import { isReady } from "../../lib/kube/objects";
 import { didYouMean } from "../../lib/nearest";
-import { list } from "../kubectl";
 import { gatewayPorts, isGateway } from "./gateways";
-import { agentPods, isReady, lvmBackends, outdated } from "./kubernetes";
+import { agentPods, lvmBackends, outdated } from "./kubernetes";
 import { deselectedBy, planLabels } from "./labels";
 import type { Host, OpenStack } from "./openstack";
 
@@ -29,7 +30,7 @@ interface LabelPlan extends ReturnType<typeof planLabels> {
 
 /** @param readsLabels whether to plan the removal of its labels, which lists the DaemonSets of all namespaces */
 export async function inspect(name: string, openstack: OpenStack, readsLabels: boolean): Promise<NodeState> {
-  const [nodes, pods, host] = await Promise.all([list("nodes"), agentPods(name), openstack()]);
+  const [nodes, pods, host] = await Promise.all([list(kubectl, "nodes"), agentPods(name), openstack()]);
   const node = nodes.find(({ metadata }) => metadata.name === name);
   if (!node && !host.service && host.agents.length === 0) {
     const names = nodes.map(({ metadata }) => metadata.name);
@@ -52,8 +53,8 @@ export async function inspect(name: string, openstack: OpenStack, readsLabels: b
 
 async function inspectLabels(node: KubeObject): Promise<LabelPlan> {
   const [workloads, foreign] = await Promise.all([
-    list("daemonsets,deployments,statefulsets"),
-    list("daemonsets", "--all-namespaces", "--selector=app.kubernetes.io/part-of!=genestack"),
+    list(kubectl, "daemonsets,deployments,statefulsets"),
+    list(kubectl, "daemonsets", "--all-namespaces", "--selector=app.kubernetes.io/part-of!=genestack"),
   ]);
   const plan = planLabels(workloads, node.metadata.labels ?? {});
   return { ...plan, siteDaemonSets: deselectedBy(plan.keys, node, foreign) };

@@ -1,13 +1,8 @@
 import type { KubeObject } from "../../components/chart/object";
 import { lvmBackendOf } from "../../components/openstack/cinder/backend-facts";
+import { kubectl, list } from "../../lib/kube/client";
+import { isReady, ours } from "../../lib/kube/objects";
 import { waiter } from "../../lib/wait";
-import { kubectl, list } from "../kubectl";
-
-export const isReady = ({ metadata, status }: KubeObject): boolean =>
-  !metadata.deletionTimestamp &&
-  ((status.conditions ?? []) as Record<string, string>[]).some(
-    ({ type, status }) => type === "Ready" && status === "True",
-  );
 
 const daemonSetOf = ({ metadata }: KubeObject): string | undefined =>
   (metadata.ownerReferences as Record<string, string>[] | undefined)?.find(({ kind }) => kind === "DaemonSet")
@@ -15,17 +10,14 @@ const daemonSetOf = ({ metadata }: KubeObject): string | undefined =>
 
 /** The pods of the cloud's DaemonSets on a node, by DaemonSet. */
 export async function agentPods(node: string): Promise<Record<string, KubeObject>> {
-  const pods = await list(
-    "pods",
-    `--field-selector=spec.nodeName=${node}`,
-    "--selector=app.kubernetes.io/part-of=genestack",
-  );
+  const pods = await list(kubectl, "pods", `--field-selector=spec.nodeName=${node}`, ours);
   return Object.fromEntries(pods.filter(daemonSetOf).map((pod) => [daemonSetOf(pod)!, pod]));
 }
 
 /** Cinder's LVM backends on a node. */
 export async function lvmBackends(node: string): Promise<string[]> {
   const pods = await list(
+    kubectl,
     "pods",
     `--field-selector=spec.nodeName=${node}`,
     "--selector=app.kubernetes.io/name=cinder",
@@ -39,7 +31,9 @@ export const waitFor = waiter("see docs/operate/node-maintenance.md, and run the
 export const waitUntilReady = (node: string, daemonSets?: string[]): Promise<void> =>
   waitFor(`pods on ${node} to be ready`, async () => {
     const pods = await agentPods(node);
-    return (daemonSets ?? Object.keys(pods)).filter((name) => !pods[name] || !isReady(pods[name]));
+    return (daemonSets ?? Object.keys(pods)).filter(
+      (name) => !pods[name] || pods[name].metadata.deletionTimestamp || !isReady(pods[name]),
+    );
   });
 
 /** The DaemonSets that an update does not roll, in the order in which they start. */
@@ -47,7 +41,7 @@ const updatedOnDelete = ["ovn-ovsdb", "ovn-vswitchd", "nova-libvirt"];
 
 /** Those of them whose pod is older than their template. */
 export async function outdated(pods: Record<string, KubeObject>): Promise<string[]> {
-  const revisions = (await list("controllerrevisions")).sort((a, b) => b.revision - a.revision);
+  const revisions = (await list(kubectl, "controllerrevisions")).sort((a, b) => b.revision - a.revision);
   const hashOf = (object?: KubeObject): string | undefined =>
     object?.metadata.labels?.["controller-revision-hash"];
   return updatedOnDelete.filter(

@@ -1,5 +1,5 @@
 import type { KubeObject } from "../../components/chart/object";
-import { canRunOn } from "../../components/preflight/scheduling";
+import { canRunOn } from "../../lib/kube/scheduling";
 
 type Labels = Record<string, string>;
 

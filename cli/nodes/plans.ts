@@ -1,6 +1,6 @@
 import { scaleDownDisabled } from "../../components/openstack/nova/scale-down-guard";
 import { UserError } from "../../lib/error";
-import { kubectl } from "../kubectl";
+import { kubectl } from "../../lib/kube/client";
 import { moveGateways, restoreGateway } from "./gateways";
 import type { NodeState } from "./inspect";
 import { confirmationPlan, instancePlan, requireEmpty } from "./instances";

@@ -1,16 +1,7 @@
 import { messageOf, UserError } from "../../lib/error";
+import { componentOf, type Pod } from "../../lib/kube/objects";
 import { attachmentConflicts, type Conflict } from "./conflicts";
-import {
-  componentOf,
-  exec,
-  listPods,
-  mountPath,
-  type Pod,
-  podsOf,
-  refuseRunningRestore,
-  runningPod,
-  runScript,
-} from "./pods";
+import { exec, listPods, mountPath, podsOf, refuseRunningRestore, runningPod, runScript } from "./pods";
 
 type Kind = "instance" | "volume" | "image";
 
@@ -106,7 +97,7 @@ export async function findOrphans(): Promise<Findings> {
 
   const volumes: Orphan[] = [];
   for (const pod of podsOf(pods, "cinder", /^volume-(?!types$)/)) {
-    const backend = componentOf(pod).slice("volume-".length);
+    const backend = componentOf(pod)!.slice("volume-".length);
     volumes.push(...(await inspect(`Cinder backend ${backend}`, () => orphanedVolumes(pod, backend))));
   }
   for (const volume of volumes) {

@@ -1,13 +1,13 @@
-import { type Restore, restoreName } from "../../components/backup/restore";
+import type { Restore } from "../../components/backup/restore";
 import { commandOf } from "../../components/backup/unfinished";
 import { messageOf, UserError } from "../../lib/error";
+import { detached, kubectl } from "../../lib/kube/client";
+import type { Container, CronJob } from "../../lib/kube/objects";
 import { Interrupted } from "../command";
-import { type CronJob, findCronJob, runJob } from "../jobs";
-import { detached, kubectl } from "../kubectl";
+import { findCronJob, podOf, runJob, runRequest } from "../jobs";
 import { listPods, refuseRunningRestore } from "../orphans/pods";
 import { restartWorkloads } from "../restart";
 import { ignoreHangup, interruptible } from "../update/interrupt";
-import { fillTemplate } from "./template";
 
 /* A restore without `pulumi up`, for a backup that has the work of all Jobs: it changes data, and nothing that the stack declares. */
 
@@ -30,14 +30,14 @@ export async function restoreDirectly(
     ignoreHangup();
     if (templates.backup) {
       console.error("Backing up the current data...");
-      console.log((await backUp(templates.backup, restore, signal)).trim());
+      console.log((await runRequest(templates.backup, { action: "before", restore }, signal)).trim());
       // Another restore may have begun during the backup, and this one would make it fail.
       refuseRunningRestore(await listPods());
     }
     await begin();
     try {
       console.error("Restoring the databases...");
-      await runJob(templates.restore, (pod) => fillTemplate(pod, restore), signal);
+      await runRequest(templates.restore, { action: "restore", restore }, signal);
       console.error("Restarting the workloads that hold state...");
       const results = await Promise.allSettled([
         restart(restore.services, signal),
@@ -54,24 +54,6 @@ export async function restoreDirectly(
   console.log(`Restored ${restore.point}.`);
 }
 
-/** As the Job backup-before does, so that `latest` skips this backup. */
-const backUp = (template: CronJob, restore: Restore, signal: AbortSignal): Promise<string> =>
-  runJob(
-    template,
-    ({ containers: [container] }) => {
-      const [python, script, , folder] = container.command;
-      container.command = [
-        python!,
-        script!,
-        "before",
-        folder!,
-        restoreName(restore),
-        ...(restore.services ?? []),
-      ];
-    },
-    signal,
-  );
-
 /** Selects the workloads that a restore restarts. */
 export const statefulSelector = (services?: string[]): string =>
   ["genestack.io/stateful", ...(services ? [`app.kubernetes.io/name in (${services.join()})`] : [])].join();
@@ -86,13 +68,11 @@ async function restart(services: string[] | undefined, signal: AbortSignal): Pro
   await restartWorkloads(found.split("\n").filter(Boolean), { signal, minutes: 45 });
 }
 
-/** Runs Neutron's sync without ovn_repair.py, which starts it only when networks are missing. */
-const syncOvn = (template: CronJob, signal: AbortSignal): Promise<string> =>
-  runJob(
-    template,
-    ({ containers: [{ command }] }) => {
-      // The interpreter, the script, and its argument.
-      command.splice(command.findIndex((word) => word.endsWith("/ovn_repair.py")) - 1, 3);
-    },
-    signal,
+/** With that variable, ovn_repair.py runs Neutron's sync even if no network is missing. */
+function syncOvn(repair: CronJob, signal: AbortSignal): Promise<string> {
+  const pod = podOf(repair);
+  const containers = pod.containers.map(
+    (one) => ({ ...one, env: [...(one.env ?? []), { name: "AFTER_RESTORE", value: "true" }] }) as Container,
   );
+  return runJob(repair, { ...pod, containers }, signal);
+}

@@ -1,8 +1,8 @@
-import { type Restore, workFolder } from "../../components/backup/restore";
+import type { Restore } from "../../components/backup/restore";
 import { messageOf } from "../../lib/error";
-import { type CronJob, runJob } from "../jobs";
+import type { CronJob } from "../../lib/kube/objects";
+import { entriesIn, runRequest } from "../jobs";
 import { withProgress } from "../output";
-import { containerWith, fillTemplate, runOnly, scriptContainer } from "./template";
 
 const headings = {
   unverified: "Not verified",
@@ -21,22 +21,12 @@ export interface Finding {
   items: { id: string; name: string | null }[];
 }
 
-export const findingsIn = (log: string): Finding[] =>
-  log
-    .split("\n")
-    .filter((line) => line.startsWith("{"))
-    .map((line) => JSON.parse(line) as Finding);
-
 /** The findings that a restore would have. Changes nothing. */
 export async function review(template: CronJob, restore: Restore): Promise<Finding[]> {
   const log = await withProgress("Comparing the backup with the current data", () =>
-    runJob(template, (pod) => {
-      fillTemplate(pod, restore);
-      const compare = scriptContainer(pod, "review-restore.sh", workFolder, ...(restore.services ?? []));
-      runOnly(pod, [containerWith(pod, "fetch"), compare]);
-    }),
+    runRequest(template, { action: "review", restore }),
   );
-  return findingsIn(log);
+  return entriesIn(log);
 }
 
 /** For a confirmation. A failure only warns: the comparison needs disk space that the restore does not. */

@@ -1,20 +1,24 @@
 import type { KubeObject } from "../../components/chart/object";
-import { lostNodes, lostNodesRemedy } from "../../components/preflight/lost-nodes";
-import { isReady } from "../../components/preflight/scheduling";
+import { lostNodes, lostNodesRemedy } from "../../components/checks/lost-nodes";
 import { UserError } from "../../lib/error";
-import { list } from "../kubectl";
+import { kubectl, list } from "../../lib/kube/client";
+import { isDown } from "../../lib/kube/objects";
 import { listPods } from "../orphans/pods";
 import { statefulSelector } from "./direct";
 
 /** After it has replaced the data, a restore must reach every memcached, and finish the rollouts of stateful workloads. */
 export async function refuseLostNodes(services?: string[]): Promise<void> {
-  const pods = await listPods<KubeObject>();
-  const unready = pods.filter((pod) => !isReady(pod));
+  const pods = await listPods();
+  const unready = pods.filter(isDown);
   if (unready.length === 0) return;
-  const lost = new Set(lostNodes(await list("nodes")).map(({ metadata }) => metadata.name));
+  const lost = new Set(lostNodes(await list(kubectl, "nodes")).map(({ metadata }) => metadata.name));
   const stranded = unready.filter(({ spec }) => lost.has(spec.nodeName));
   if (stranded.length === 0) return;
-  const workloads = await list("daemonsets,statefulsets", `--selector=${statefulSelector(services)}`);
+  const workloads = await list(
+    kubectl,
+    "daemonsets,statefulsets",
+    `--selector=${statefulSelector(services)}`,
+  );
   const blocking = [
     ...stranded.filter(({ metadata }) => metadata.labels?.["app.kubernetes.io/name"] === "memcached"),
     ...workloads.flatMap((workload) => podsThatStall(workload, stranded)),

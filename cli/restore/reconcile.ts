@@ -1,7 +1,8 @@
+import { entriesIn, runRequest } from "../jobs";
 import { printOrphans } from "../orphans";
 import { syncLoadBalancers } from "../orphans/load-balancers";
-import { type Finding, findingsIn, textOfFindings } from "./findings";
-import { findRestoreTemplate, runScripts } from "./template";
+import { type Finding, textOfFindings } from "./findings";
+import { findRestoreTemplate } from "./template";
 
 /**
  * Aligns OVN's load balancers with the restored databases, lists the data that these no longer know, and freezes what
@@ -15,12 +16,8 @@ export async function reconcile(services?: string[]): Promise<Finding[]> {
   const conflicts = services ? [] : (found?.conflicts ?? []);
   const template = await findRestoreTemplate();
   if (!template) return [];
-  const log = await runScripts(
-    template,
-    ["freeze-in-use.sh", ...conflicts.map(({ kind, id }) => `${kind}:${id}`)],
-    ["findings.sh", "last"],
-  );
-  const findings = findingsIn(log);
+  const resources = conflicts.map(({ kind, id }) => `${kind}:${id}`);
+  const findings = entriesIn<Finding>(await runRequest(template, { action: "freeze", resources }));
   if (findings.length > 0) console.log(textOfFindings(findings));
   if (findings.some(({ outcome }) => outcome === "frozen"))
     console.log(

@@ -1,7 +1,8 @@
 import { parse } from "yaml";
 import { jobsRestoreOf, type Restore, restoreName, restoreOf } from "../../components/backup/restore";
 import type { KubeObject } from "../../components/chart/object";
-import { isApi, isMigration } from "../../components/preflight/tables";
+import { isApi, isMigration } from "../../components/live/migrations";
+import { componentOf, serviceOf } from "../../lib/kube/objects";
 import { serviceNames } from "../../settings/schema";
 import type { RestorePoint } from "../restore-points";
 import { restoreSetting, withSetting } from "../update/stack-file";
@@ -64,19 +65,16 @@ export function undoneServices(target: Target, request: Request): string[] | und
 }
 
 const jobsOf = ({ state }: Target, service: string): KubeObject[] =>
-  (state?.objects ?? []).filter((object) => object.kind === "Job" && labelOf(object, "name") === service);
+  (state?.objects ?? []).filter((object) => object.kind === "Job" && serviceOf(object) === service);
 
 /** A refresh drops the Jobs that somebody has deleted, and with them the record of when they ran. */
 const lacksMigrationJob = (target: Target, service: string): boolean =>
-  (target.state?.objects ?? []).some((object) => isApi(object) && labelOf(object, "name") === service) &&
+  (target.state?.objects ?? []).some((object) => isApi(object) && serviceOf(object) === service) &&
   !jobsOf(target, service).some(isMigration);
 
 /** The synchronization of OVN belongs to a restore, and runs again with each one. */
 function isInBackup(job: KubeObject, moment: string): boolean {
-  if (labelOf(job, "component") === "ovn-sync") return true;
+  if (componentOf(job) === "ovn-sync") return true;
   const completed: string | undefined = job.status?.completionTime;
   return completed !== undefined && compact(completed) < moment;
 }
-
-const labelOf = ({ metadata }: KubeObject, label: string): string | undefined =>
-  metadata.labels?.[`app.kubernetes.io/${label}`];

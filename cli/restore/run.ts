@@ -1,14 +1,15 @@
 import { readFileSync } from "node:fs";
 import { commandOf } from "../../components/backup/unfinished";
 import { UserError } from "../../lib/error";
+import type { CronJob } from "../../lib/kube/objects";
 import { pointName, restorable } from "../../settings/backup";
 import { textOf } from "../backup";
 import { withCloudLock } from "../cloud-lock";
 import { UsageError } from "../command";
 import { settingsOf } from "../images/stack";
-import type { CronJob } from "../jobs";
+import { recordSuccess, runRequest } from "../jobs";
 import { withProgress, withResult } from "../output";
-import { findSchedule, lossSince, noBackups, restorePoints, tryRestorePoint } from "../restore-points";
+import { findSchedule, lossSince, noBackups, restorePoints } from "../restore-points";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
 import { editedSettings, isDeployed, isUnfinished, lastUpdate } from "../update/history";
@@ -149,7 +150,10 @@ async function drill({ stack, services }: RestoreOptions, asked = "latest"): Pro
   if (stack !== undefined) await requireCloudOf(stack);
   const schedule = await findSchedule("drill");
   if (!schedule) throw noBackups();
-  const output = (await withProgress("Testing the newest backup", () => tryRestorePoint(schedule))).trim();
+  const output = (
+    await withProgress("Testing the newest backup", () => runRequest(schedule, { action: "test" }))
+  ).trim();
+  await recordSuccess(schedule);
   console.log(output);
   return { output };
 }

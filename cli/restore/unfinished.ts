@@ -1,21 +1,18 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Restore, restoreName } from "../../components/backup/restore";
+import type { Restore } from "../../components/backup/restore";
 import {
   commandOf,
   readUnfinishedRestore,
   recordName,
-  unfinishedProblem,
   type UnfinishedRestore,
 } from "../../components/backup/unfinished";
-import { kubectlWith } from "../../lib/kubectl";
-import type { CronJob } from "../jobs";
-import { detached, kubectl } from "../kubectl";
+import { detached, kubectl } from "../../lib/kube/client";
+import type { CronJob } from "../../lib/kube/objects";
+import { runRequest } from "../jobs";
 import { isRestoring, listPods } from "../orphans/pods";
 import { withProgress } from "../output";
-import { runScripts } from "./template";
 
-export const readRecord = (): Promise<UnfinishedRestore | undefined> =>
-  readUnfinishedRestore(kubectlWith([], 30));
+export const readRecord = (): Promise<UnfinishedRestore | undefined> => readUnfinishedRestore(kubectl);
 
 export async function writeRecord(record: UnfinishedRestore): Promise<void> {
   const configMap = {
@@ -30,14 +27,6 @@ export async function writeRecord(record: UnfinishedRestore): Promise<void> {
 
 export async function deleteRecord(): Promise<void> {
   await kubectl(["delete", "configmap", recordName, "--ignore-not-found"], detached);
-}
-
-/** Says nothing where the cluster cannot be read: the command reports that itself, if it needs the cluster. */
-export async function warnOfUnfinishedRestore(): Promise<void> {
-  const record = await readUnfinishedRestore(kubectlWith()).catch(() => undefined);
-  if (!record) return;
-  const { what, remedy } = unfinishedProblem(record);
-  console.error(`warning: ${what}\n  fix: ${remedy}`);
 }
 
 /** The Job of a killed command runs on. */
@@ -58,6 +47,6 @@ export async function restoreToContinue(
   const { restore, asked } = record;
   const command = commandOf(request);
   if (command !== asked && command !== commandOf(restore)) return undefined;
-  const output = await runScripts(template, ["restore-state.sh", "swapped", restoreName(restore)]);
+  const output = await runRequest(template, { action: "progress", restore });
   return /^swapped$/m.test(output) ? restore : undefined;
 }

@@ -1,13 +1,13 @@
 import type { KubeObject } from "../../components/chart/object";
-import { hasStarted, migrationSelector } from "../../components/preflight/tables";
+import { hasStarted, migrationSelector } from "../../components/live/migrations";
 import { UserError } from "../../lib/error";
-import { outcomeOf } from "../jobs";
-import { kubectl, list } from "../kubectl";
+import { kubectl, list } from "../../lib/kube/client";
+import { outcomeOf } from "../../lib/kube/objects";
 
 /** Deleting waits for the pods to terminate. */
 const deletion = { timeout: 400 };
 
-export const readMigrationJobs = (): Promise<KubeObject[]> => list("jobs", `--selector=${migrationSelector}`);
+export const readMigrationJobs = (): Promise<KubeObject[]> => list(kubectl, "jobs", migrationSelector);
 
 /** Deletes migrations that wait for an image, a node or the database. The plan does not count them, so they must not start. */
 export async function cancelPendingJobs(jobs: KubeObject[]): Promise<void> {

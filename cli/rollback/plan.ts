@@ -1,12 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubeObject } from "../../components/chart/object";
-import {
-  migrationsOf,
-  releaseOfJob,
-  serviceOfJob,
-  withDeletedMigrations,
-} from "../../components/preflight/tables";
+import { migrationsOf, releaseOfJob, withDeletedMigrations } from "../../components/live/migrations";
 import { UserError } from "../../lib/error";
+import { serviceOf } from "../../lib/kube/objects";
 import { tablesOf } from "../../releases/tables";
 import type { RestorePoint } from "../restore-points";
 
@@ -29,13 +25,13 @@ const isNewer = (service: string, release: string | undefined, wanted: Releases)
 
 /** Migration Jobs of schemas that the wanted releases cannot read. */
 export const newerJobsOf = (jobs: KubeObject[], wanted: Releases): KubeObject[] =>
-  jobs.filter((job) => isNewer(serviceOfJob(job), releaseOfJob(job), wanted));
+  jobs.filter((job) => isNewer(serviceOf(job)!, releaseOfJob(job), wanted));
 
 /** Services for which an update has tried a release with a newer schema, however far it got. */
 export const upgradedServices = (wanted: Releases, jobs: KubeObject[], recorded: Releases[]): string[] =>
   Object.keys(wanted).filter(
     (service) =>
-      newerJobsOf(jobs, wanted).some((job) => serviceOfJob(job) === service) ||
+      newerJobsOf(jobs, wanted).some((job) => serviceOf(job)! === service) ||
       recorded.some((releases) => isNewer(service, releases[service], wanted)),
   );
 
@@ -54,7 +50,7 @@ export interface Evidence {
 export function newerSchemas(services: string[], wanted: Releases, evidence: Evidence): NewerSchema[] {
   return services.flatMap((service) => {
     const schema = tablesOf(service, wanted[service]!);
-    const jobs = evidence.jobs.filter((job) => serviceOfJob(job) === service);
+    const jobs = evidence.jobs.filter((job) => serviceOf(job)! === service);
     // A migration that has started counts in any case: it may be about to change the schema, or have changed only rows.
     const [since] = withDeletedMigrations(migrationsOf(jobs), evidence.objects ?? [])
       .filter((migration) => migration.service === service && isNewer(service, migration.release, wanted))

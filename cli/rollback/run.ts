@@ -5,12 +5,12 @@ import { type Finding, printReview } from "../restore/findings";
 import { refuseLostNodes } from "../restore/lost-nodes";
 import { reconcile } from "../restore/reconcile";
 import { findRestoreTemplate } from "../restore/template";
-import { warnOfUnfinishedRestore } from "../restore/unfinished";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
 import type { UpdateOptions } from "../update/options";
 import { requireTerminal } from "../update/prompt";
 import { findTarget, type Target } from "../update/target";
+import { warnOfUnfinishedRestore } from "../warnings";
 import { cancelPendingJobs, deleteJobs, suspendJobs } from "./migrations";
 import { prepareRollback } from "./prepare";
 

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { parse as parseYaml } from "yaml";
 import { UserError } from "../../lib/error";
-import { refuseSwitchedContext } from "../../lib/kube-context";
+import { refuseSwitchedContext } from "../../lib/kube/context";
 import { attempt, type RunResult } from "../../lib/run";
 import { Interrupted } from "../command";
 import { stackFolder } from "../stack";

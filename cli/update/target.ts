@@ -2,8 +2,9 @@ import { describe, isWorkloadType, type KubeObject } from "../../components/char
 import { cloudType, type Deployed, deployedIn, type StoredResource } from "../../components/cluster/deployed";
 import { isOtherCluster, otherClusterError, readIdentity } from "../../components/cluster/identity";
 import { UserError } from "../../lib/error";
-import { pinnedContext } from "../../lib/kube-context";
-import { type Kubectl, kubectlWith } from "../../lib/kubectl";
+import { kubectl } from "../../lib/kube/client";
+import { pinnedContext } from "../../lib/kube/context";
+import { ours } from "../../lib/kube/objects";
 import { attempt } from "../../lib/run";
 import { withProgress } from "../output";
 import { stackFile, stackFolder } from "../stack";
@@ -42,28 +43,27 @@ interface State {
 /** Reads the stack and the current cluster, and refuses a cluster that runs a cloud other than the stack's. */
 export async function findTarget(stack: string): Promise<Target> {
   const file = stackFile(stack);
-  const kubectl = kubectlWith([], 30);
   const live = await readIdentity(kubectl);
-  const context = (await pinnedContext()) ?? live.cluster;
+  const context = (await pinnedContext()).name || live.cluster;
   const deployment = await withProgress("Reading the state", () => readDeployment(stack));
   const history = deployment ? await readRecords(stack, stackFolder()) : [];
   const state = deployment && stateOf(deployment, history);
   const target = { stack, file, cluster: live.cluster, context, state, history };
   const cloud = state?.cloud;
   if (!cloud) {
-    if (await runsCloud(kubectl)) throw unmanagedCloudError(target);
+    if (await runsCloud()) throw unmanagedCloudError(target);
     return { ...target, moves: false };
   }
   const isMoving = readConfig(file)["genestack:moveToCluster"] === live.cluster;
   const isOther = isOtherCluster(cloud, live);
-  if (isOther && !isMoving && (await runsCloud(kubectl))) throw otherClusterError(stack, cloud, live);
+  if (isOther && !isMoving && (await runsCloud())) throw otherClusterError(stack, cloud, live);
   const lostNamespace = cloud.namespace !== undefined && cloud.namespace !== live.namespace;
   return { ...target, moves: isOther || lostNamespace };
 }
 
 /** For commands that need only the cluster: refuses one that the stack was not deployed to. */
 export async function checkClusterOf(stack: string): Promise<void> {
-  const live = await readIdentity(kubectlWith([], 30));
+  const live = await readIdentity(kubectl);
   const deployment = await withProgress("Reading the state", () => readDeployment(stack));
   const cloud = deployment && stateOf(deployment, []).cloud;
   if (cloud?.namespace === undefined)
@@ -77,14 +77,8 @@ export async function checkClusterOf(stack: string): Promise<void> {
   if (isOtherCluster(cloud, live)) throw otherClusterError(stack, cloud, live);
 }
 
-async function runsCloud(kubectl: Kubectl): Promise<boolean> {
-  const found = await kubectl(
-    "get",
-    "deployments,statefulsets,cronjobs",
-    "--namespace=openstack",
-    "--selector=app.kubernetes.io/part-of=genestack",
-    "--output=name",
-  );
+async function runsCloud(): Promise<boolean> {
+  const found = await kubectl(["get", "deployments,statefulsets,cronjobs", ours, "--output=name"]);
   return found.trim() !== "";
 }
 

@@ -1,9 +1,11 @@
 import { readFileSync } from "node:fs";
-import { textOf as findingsText } from "../../components/preflight/finding";
-import { imageFindings } from "../../components/preflight/images";
-import { releaseWarnings } from "../../components/preflight/releases";
+import { checksFor } from "../../components/checks";
+import { images } from "../../components/checks/images";
+import { advisories, releaseSupport } from "../../components/checks/releases";
+import { runChecks, textOfFinding, textOfFindings } from "../../components/checks/run";
 import { UserError } from "../../lib/error";
 import type { UpgradeStep } from "../../releases/upgrades";
+import { specOf } from "../../settings/footprints";
 import { backup } from "../backup";
 import { withCloudLock } from "../cloud-lock";
 import { UsageError } from "../command";
@@ -11,7 +13,6 @@ import { paint, withProgress } from "../output";
 import { consequencesOf } from "../plan/consequences";
 import { differenceIn } from "../plan/preview";
 import { textOf } from "../plan/text";
-import { warnOfUnfinishedRestore } from "../restore/unfinished";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
 import { isUnfinished } from "../update/history";
@@ -20,6 +21,7 @@ import type { UpdateOptions } from "../update/options";
 import { passphraseEnvironment } from "../update/passphrase";
 import { requireTerminal } from "../update/prompt";
 import { findTarget, type Target } from "../update/target";
+import { warnOfUnfinishedRestore } from "../warnings";
 import { upgradedText } from "./path";
 import { pendingSettings } from "./pending";
 import { draftUpgrade, type Step, type Upgrade } from "./steps";
@@ -102,7 +104,7 @@ function healthCheck({ healthTimeout = "300" }: ApplyOptions): () => Promise<voi
     throw new UsageError(`--health-timeout "${healthTimeout}" is not a number of seconds`, {
       remedy: "--health-timeout 600",
     });
-  return () => withProgress("Waiting for all pods to be ready", () => awaitHealthy(Number(healthTimeout)));
+  return () => withProgress("Waiting for a healthy cloud", () => awaitHealthy(Number(healthTimeout)));
 }
 
 async function findCloud(stack: string): Promise<Target> {
@@ -138,15 +140,16 @@ function stagesOf({ steps, finalFile }: Upgrade, release: string): Stage[] {
 async function checkImages(steps: Step[]): Promise<void> {
   const last = steps.at(-1);
   if (!last) return;
-  for (const warning of releaseWarnings(last.settings)) console.error(`warning: ${warning}`);
+  const { advice } = await runChecks([releaseSupport, advisories], {}, specOf(last.settings));
+  for (const finding of advice) console.error(`warning: ${textOfFinding(finding)}`);
   const running = await runningImages();
   for (const [release, settings] of new Map(steps.map((step) => [step.release, step.settings]))) {
-    const blocking = (await imageFindings(settings, running)).filter(
-      ({ blocks }) => blocks === "every update",
-    );
+    const checks = checksFor(settings).filter((check) => check === images);
+    const { findings } = await runChecks(checks, { images: () => running }, specOf(settings));
+    const blocking = findings.filter(({ blocks }) => blocks === "every update");
     if (blocking.length > 0)
       throw new UserError(`the images of ${release} do not meet the cloud's requirements`, {
-        why: findingsText(blocking),
+        why: textOfFindings(blocking),
       });
   }
 }

@@ -1,38 +1,31 @@
 import type { KubeObject } from "../../components/chart/object";
+import { vitalChecks } from "../../components/checks/health";
+import { runChecks } from "../../components/checks/run";
+import { liveCloud } from "../../components/live/facts";
 import { UserError } from "../../lib/error";
+import { kubectl, list } from "../../lib/kube/client";
+import { referenceTo } from "../../lib/kube/objects";
 import { poll } from "../../lib/wait";
-import { list } from "../kubectl";
 import { restartWorkloads } from "../restart";
 
-const nameOf = ({ kind, metadata }: KubeObject): string => `${kind.toLowerCase()}/${metadata.name}`;
-
-const readWorkloads = (): Promise<KubeObject[]> => list("deployments,statefulsets,daemonsets");
+const readWorkloads = (): Promise<KubeObject[]> => list(kubectl, "deployments,statefulsets,daemonsets");
 
 export const runningImages = async (): Promise<string[]> =>
   (await readWorkloads()).flatMap(({ spec }) =>
     spec.template.spec.containers.map(({ image }: { image: string }) => image),
   );
 
-/** Waits until every workload of the cloud has all its pods ready, MariaDB and RabbitMQ included. */
+/** Waits until the cloud passes the vital checks of `genestack status`. */
 export async function awaitHealthy(seconds: number): Promise<void> {
-  const problems = await poll(
-    async () => (await readWorkloads()).flatMap((workload) => problemOf(workload) ?? []),
-    seconds,
-  );
+  const problems = await poll(async () => {
+    const { findings, notRun } = await runChecks(vitalChecks, liveCloud(kubectl), undefined);
+    return [...findings.map(({ what }) => what), ...notRun.map(({ reason }) => reason)];
+  }, seconds);
   if (problems.length > 0)
     throw new UserError("the cloud is not healthy, so the upgrade has stopped", {
       why: problems.join(", "),
-      remedy: "find the cause with `kubectl get pods -n openstack`, fix it, and run the command again",
+      remedy: "fix what `genestack status` reports, and run the command again",
     });
-}
-
-function problemOf(workload: KubeObject): string | undefined {
-  const { kind, spec, status = {} } = workload;
-  const [ready = 0, wanted = 0] =
-    kind === "DaemonSet"
-      ? [status.numberReady, status.desiredNumberScheduled]
-      : [status.readyReplicas, spec.replicas];
-  return ready < wanted ? `${nameOf(workload)} has ${ready} of ${wanted} pods ready` : undefined;
 }
 
 /** Their processes cap the RPC version at that of the oldest peer that they saw when they started. */
@@ -43,5 +36,5 @@ export async function unpinRpcVersions(): Promise<void> {
     ({ kind, metadata }) =>
       kind !== "DaemonSet" && pinRpcVersions.includes(metadata.labels?.["app.kubernetes.io/name"] ?? ""),
   );
-  await restartWorkloads(controlPlane.map(nameOf));
+  await restartWorkloads(controlPlane.map(referenceTo));
 }

@@ -1,10 +1,11 @@
-import { UserError } from "../../lib/error";
+import { messageOf, UserError } from "../../lib/error";
 import { textOf } from "../../lib/text";
 import { type JsonOption, parseTimeout, UsageError } from "../command";
 import { adminPassword, discover } from "../discover";
 import { paint, printJson } from "../output";
-import { warnOfUnfinishedRestore } from "../restore/unfinished";
 import { readScripts, runScriptPod } from "../script-pod";
+import { readStatus, textOfStatus } from "../status";
+import { warnOfUnfinishedRestore } from "../warnings";
 
 interface VerifyOptions extends JsonOption {
   internal?: boolean;
@@ -47,6 +48,7 @@ export async function verify(options: VerifyOptions): Promise<number> {
   });
   if (json) printJson({ passed, steps });
   if (passed) return 0;
+  console.error(`\n${await readStatus().then(textOfStatus, messageOf)}\n`);
   const failed = steps.filter(({ result }) => result === "failed").map(({ step }) => step);
   throw new UserError("verification failed", {
     why: failed.join(", ") || "its pod ended early",

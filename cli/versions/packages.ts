@@ -1,4 +1,5 @@
-import { attemptKubectl } from "../../lib/kube-context";
+import { messageOf } from "../../lib/error";
+import { kubectl } from "../../lib/kube/client";
 import { services } from "../../settings/services";
 import type { Component } from "./components";
 
@@ -47,9 +48,15 @@ export async function packageOf(component: Component): Promise<string | undefine
     container.pod,
     `--container=${container.container}`,
   ];
-  const { stdout, stderr } = await attemptKubectl([...exec, "--", ...query.command], { timeout: 30 });
-  const [, version] = query.version.exec(stdout) ?? [];
-  if (version) return version;
-  if (/forbidden/i.test(stderr)) return "exec is forbidden";
-  return /no such file|executable file not found/i.test(stderr) ? "not in the image" : "no response";
+  try {
+    return (
+      query.version.exec(await kubectl([...exec, "--", ...query.command], { timeout: 30 }))?.[1] ??
+      "no response"
+    );
+  } catch (error) {
+    if (/forbidden/i.test(messageOf(error))) return "exec is forbidden";
+    return /no such file|executable file not found/i.test(messageOf(error))
+      ? "not in the image"
+      : "no response";
+  }
 }

@@ -1,7 +1,7 @@
 import { namespacesOf } from "../../components/infrastructure/namespace";
-import { isReady } from "../../components/preflight/scheduling";
 import { UserError } from "../../lib/error";
-import { runKubectl } from "../../lib/kube-context";
+import { kubectl, list } from "../../lib/kube/client";
+import { isDown, type Pod } from "../../lib/kube/objects";
 import type { Settings } from "../../settings/schema";
 
 /** A container that runs, or is to run. */
@@ -18,24 +18,10 @@ export interface RunningContainer {
   ready: boolean;
 }
 
-interface Pod {
-  metadata: { name: string; namespace: string; labels?: Record<string, string>; deletionTimestamp?: string };
-  spec: { containers: { name: string; image: string }[] };
-  status: {
-    phase: string;
-    conditions?: { type: string; status: string }[];
-    containerStatuses?: { name: string; imageID: string; ready: boolean }[];
-  };
-}
-
 /** All containers of a cloud but those of Jobs, which have ended or will. */
 export async function readPods(settings: Settings): Promise<RunningContainer[]> {
-  const lists = await Promise.all(
-    namespacesOf(settings).map((namespace) =>
-      runKubectl(["get", "pods", `--namespace=${namespace}`, "--output=json"], { timeout: 60 }),
-    ),
-  );
-  const pods = lists.flatMap((json) => (JSON.parse(json) as { items: Pod[] }).items);
+  const lists = namespacesOf(settings).map((name) => list(kubectl, "pods", `--namespace=${name}`));
+  const pods = (await Promise.all(lists)).flat();
   if (pods.length === 0)
     throw new UserError("the cluster has no pods of a cloud", {
       remedy: "point KUBECONFIG at the cloud's cluster, or run `pulumi up`",
@@ -45,19 +31,21 @@ export async function readPods(settings: Settings): Promise<RunningContainer[]> 
 
 const isLasting = ({ metadata, status }: Pod): boolean =>
   !metadata.deletionTimestamp &&
-  !["Succeeded", "Failed"].includes(status.phase) &&
+  !["Succeeded", "Failed"].includes(status?.phase ?? "") &&
   metadata.labels?.["batch.kubernetes.io/job-name"] === undefined;
 
 function containersOf({ metadata, spec, status }: Pod): RunningContainer[] {
   return spec.containers.map(({ name, image }) => {
-    const state = status.containerStatuses?.find((one) => one.name === name);
+    const state = status?.containerStatuses?.find((one) => one.name === name);
     return {
-      ...{ namespace: metadata.namespace, pod: metadata.name, container: name },
+      namespace: metadata.namespace!,
+      pod: metadata.name,
+      container: name,
       service: metadata.labels?.["app.kubernetes.io/name"],
       image,
       digest: /sha256:[0-9a-f]{64}$/.exec(state?.imageID ?? "")?.[0],
       // On a lost node, the containers keep their last status.
-      ready: isReady({ status }) && (state?.ready ?? false),
+      ready: !isDown({ status }) && (state?.ready ?? false),
     };
   });
 }

@@ -18,9 +18,6 @@ export interface Restore {
 /** Where the pods of backups and restores keep their files. */
 export const workFolder = "/var/lib/backup";
 
-/** In the commands of the CronJob backup-direct-restore, for `genestack restore` to replace. */
-export const placeholder = { point: "POINT", at: "TIME", services: ["SERVICES"] } satisfies Restore;
-
 /** What distinguishes a restore from others. */
 export const restoreName = ({ point, at }: Restore): string =>
   at === undefined ? point : `${point} at ${at}`;

@@ -1,4 +1,4 @@
-import type { Kubectl } from "../../lib/kubectl";
+import { type Kubectl, readJson } from "../../lib/kube/client";
 import type { Restore } from "./restore";
 
 /* The record of a restore that `genestack restore` has begun, and deletes when it has finished. */
@@ -12,16 +12,10 @@ export interface UnfinishedRestore {
 }
 
 export async function readUnfinishedRestore(kubectl: Kubectl): Promise<UnfinishedRestore | undefined> {
-  const record = ["configmap", recordName, "--namespace=openstack", "--ignore-not-found"];
-  const json = await kubectl("get", ...record, "--output=jsonpath={.data.restore}");
-  return json.trim() === "" ? undefined : (JSON.parse(json) as UnfinishedRestore);
+  const output = "--output=jsonpath={.data.restore}";
+  return readJson(kubectl, ["get", "configmap", recordName, "--ignore-not-found", output]);
 }
 
 /** The command that performs a restore, and continues it. */
 export const commandOf = ({ point, services, asIs }: Restore): string =>
   `genestack restore ${point}${services ? ` --services ${services.join()}` : ""}${asIs ? " --as-is" : ""}`;
-
-export const unfinishedProblem = ({ restore }: UnfinishedRestore): { what: string; remedy: string } => ({
-  what: `the restore of ${restore.point} is unfinished, so services may be using data that no longer exists`,
-  remedy: `unless it is still running, finish it with \`${commandOf(restore)}\``,
-});

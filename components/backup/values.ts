@@ -1,8 +1,8 @@
 import type { Cache } from "../infrastructure";
-import { cacheLogin } from "../service/cache-access";
 import { withMemoryLimit } from "../infrastructure/resources";
+import { cacheLogin } from "../service/cache-access";
 import { keysPod } from "../service/keys";
-import { isRecent, PROGRAMS, programs, programText, pythonCommand } from "../service/program";
+import { isRecent, programs, programText, pythonCommand } from "../service/program";
 import { scriptNames } from "../service/script-files";
 import {
   type EnvValues,
@@ -13,7 +13,16 @@ import {
   type WorkloadValues,
 } from "../service/values";
 import type { BackupsArgs } from "./index";
-import { placeholder, type Restore, restoreName, workFolder } from "./restore";
+import { type Restore, workFolder } from "./restore";
+import {
+  type BackupRequest,
+  readerStep,
+  type ReadRequest,
+  type Servers,
+  type Step,
+  stepsOf,
+  variablesOf,
+} from "./steps";
 import { encryptionKeyOf, hasLog, targetAccess, targetConfiguration } from "./target";
 
 /** How the server of databases is reached. */
@@ -28,6 +37,8 @@ export interface DatabaseAccess {
 
 const configurationFile = "backup.json";
 const work: VolumeValues = { path: workFolder };
+/** No backup has this name. */
+const placeholder: Restore = { point: "POINT", at: "TIME", services: ["SERVICES"] };
 const defaultRequests = { cpu: "100m", memory: "128Mi" };
 
 /** The values of charts/openstack-service for what saves and restores the data of a cloud. */
@@ -36,12 +47,7 @@ export function backupValues(args: BackupsArgs, database: DatabaseAccess): Servi
   const jobs: Record<string, PodValues> = {
     ...keyJob(args),
     // With other releases of services it is another Job, which runs before their migrations.
-    before: savePod(
-      args,
-      database,
-      "before",
-      restore ? [restoreName(restore), ...(restore.services ?? [])] : [],
-    ),
+    before: savePod(args, database, { action: "before", restore }),
     ...(restore ? { restore: restoreJob(args, database, restore) } : {}),
   };
   const keepVariables = [
@@ -49,9 +55,9 @@ export function backupValues(args: BackupsArgs, database: DatabaseAccess): Servi
     { name: "KEEP_DAYS", value: `${keep.days}` },
   ];
   const cronJobs = {
-    points: { ...savePod(args, database, "save", ["on schedule"], keepVariables), schedule },
+    points: { ...savePod(args, database, { action: "save", why: "on schedule" }, keepVariables), schedule },
     // On Sundays.
-    drill: { ...drillPod(args), schedule: "40 4 * * 0" },
+    drill: { ...drillPod(args, database), schedule: "40 4 * * 0" },
     // A template for `genestack restore`. If it ever ran by itself, it would find no such backup.
     "direct-restore": {
       ...restoreJob(args, database, placeholder),
@@ -98,33 +104,37 @@ function keyJob({ target }: BackupsArgs): Record<string, PodValues> {
   return { key: { ...keysPod("fill", secret, key, "{hex}"), volumes: { programs: programs("keys.py") } } };
 }
 
-function savePod(
+const serversOf = (args: BackupsArgs, { host }: DatabaseAccess): Servers => ({
+  database: host,
+  caches: cacheServers(args),
+});
+
+/** The containers of a request. The chart runs init containers in the order of their names. */
+function containersOf(
+  request: BackupRequest,
   args: BackupsArgs,
   database: DatabaseAccess,
-  action: "before" | "save",
-  words: string[],
-  env: EnvValues[] = [],
-): PodValues {
-  const script = "dump-databases.sh";
+): Pick<PodValues, "init" | "image" | "command"> {
+  const steps = stepsOf(request, serversOf(args, database));
+  const containerOf = ({ image, command }: Step) => ({ image: args.images[image], command });
   return {
-    ...pod(args, database.reader, [script, "schema-versions.sh", "count-rows.sh"], env),
-    init: { dump: { image: args.images.mariadb, command: readerCommand(script, database) } },
-    command: pythonCommand("restore_points.py", action, work.path, ...words),
-    rules: secretRules(args, "get"),
+    init: Object.fromEntries(steps.slice(0, -1).map((step) => [step.name, containerOf(step)])),
+    ...containerOf(steps.at(-1)!),
   };
 }
 
-const bashCommand = (script: string, ...words: string[]): string[] => [
-  ...["bash", `${PROGRAMS}/${script}`],
-  ...words,
-];
-
-/** Runs a script that reads the databases. */
-const readerCommand = (script: string, { host }: DatabaseAccess): string[] => [
-  ...bashCommand(script, work.path),
-  // Else the clients say each time that they do not check a certificate where a variable has the password.
-  ...[`--host=${host}`, "--user=backup", "--skip-ssl-verify-server-cert"],
-];
+function savePod(
+  args: BackupsArgs,
+  database: DatabaseAccess,
+  request: ReadRequest,
+  env: EnvValues[] = [],
+): PodValues {
+  return {
+    ...pod(args, database.reader, ["dump-databases.sh", "schema-versions.sh", "count-rows.sh"], env),
+    ...containersOf(request, args, database),
+    rules: secretRules(args, "get"),
+  };
+}
 
 /** Saves what changes, as it changes. */
 function logPod(args: BackupsArgs, database: DatabaseAccess): WorkloadValues {
@@ -133,7 +143,7 @@ function logPod(args: BackupsArgs, database: DatabaseAccess): WorkloadValues {
   const isPassword = ({ name }: EnvValues) => name === "MYSQL_PWD";
   return {
     image: args.images.mariadb,
-    command: readerCommand(script, database),
+    command: readerStep("log", script, [work.path], serversOf(args, database)).command,
     env: env.filter(isPassword),
     volumes: { work: volumes.work, programs: volumes.programs },
     checks: {
@@ -156,17 +166,6 @@ function logPod(args: BackupsArgs, database: DatabaseAccess): WorkloadValues {
     dependsOn: ["Job/before", ...(args.restore ? ["Job/restore"] : [])],
   };
 }
-
-/** Created by the first container of the restore Job if the restore has already finished. */
-const finishedFile = `${work.path}/finished`;
-
-const unlessFinished = (command: string[]): string[] => [
-  "sh",
-  "-c",
-  `[ -e ${finishedFile} ] || exec "$@"`,
-  "sh",
-  ...command,
-];
 
 /** restore-databases.sh and the scripts that it runs. */
 const restoreScripts = [
@@ -196,36 +195,18 @@ export const cachesOf = ({ cache, tokenCache }: BackupsArgs): Cache[] =>
 const cacheServers = (args: BackupsArgs): string[] => cachesOf(args).flatMap(({ servers }) => servers);
 
 function restoreJob(args: BackupsArgs, database: DatabaseAccess, restore: Restore): PodValues {
-  const { mariadb, openstack } = args.images;
-  const { point, services = [] } = restore;
-  const name = restoreName(restore);
-  const state = "restore-state.sh";
-  const fetch = pythonCommand("restore_points.py", "fetch", point, work.path, ...services);
-  const reachCache = pythonCommand("restore_points.py", "reach", ...cacheServers(args));
-  const server = `--host=${database.host}`;
-  const load = bashCommand("restore-databases.sh", server, work.path, name, ...services);
-  const keysAndCache = pythonCommand("restore_points.py", "finish", work.path, ...cacheServers(args));
+  const request = { action: "restore", restore } as const;
   const login = args.tokenCache?.login && cacheLogin(args.tokenCache.login);
   const common = pod(
     args,
     database.root,
-    [state, ...restoreScripts, ...commandScripts, ...safeguardsOf(args)],
-    [...(login?.env ?? []), { name: "AS_IS", value: `${restore.asIs ?? false}` }],
+    ["restore-state.sh", ...restoreScripts, ...commandScripts, ...safeguardsOf(args)],
+    [...(login?.env ?? []), ...variablesOf(request)],
   );
   return {
     ...common,
     volumes: { ...common.volumes, ...login?.volumes },
-    // In the order of their names.
-    init: {
-      "0-check": { image: mariadb, command: bashCommand(state, server, "check", name, finishedFile) },
-      // Otherwise the restore would fail after the swap.
-      "1-cache": { image: openstack, command: unlessFinished(reachCache) },
-      "1-fetch": { image: openstack, command: unlessFinished(fetch) },
-      "2-load": { image: mariadb, command: unlessFinished(load) },
-      "3-keys": { image: openstack, command: unlessFinished(keysAndCache) },
-    },
-    image: mariadb,
-    command: unlessFinished(bashCommand(state, server, "finish")),
+    ...containersOf(request, args, database),
     rules: secretRules(args, "get", "patch"),
     // There is always a way back.
     dependsOn: ["Job/before"],
@@ -233,17 +214,10 @@ function restoreJob(args: BackupsArgs, database: DatabaseAccess, restore: Restor
 }
 
 /** Restores the newest restore point beside the cloud, to know that it could be. */
-function drillPod(args: BackupsArgs): PodValues {
-  const { mariadb, openstack } = args.images;
-  const script = "test-restore.sh";
-  const fetch = pythonCommand("restore_points.py", "fetch", "latest", work.path);
-  return {
-    ...pod(args, undefined, [script, ...restoreScripts]),
-    init: { fetch: { image: openstack, command: fetch } },
-    image: mariadb,
-    command: bashCommand("scratch-server.sh", work.path, script),
-  };
-}
+const drillPod = (args: BackupsArgs, database: DatabaseAccess): PodValues => ({
+  ...pod(args, undefined, ["test-restore.sh", ...restoreScripts]),
+  ...containersOf({ action: "test" }, args, database),
+});
 
 /** What is the same for all of them, given the Secret of a database's user. */
 function pod({ target }: BackupsArgs, login: string | undefined, scripts: string[], more: EnvValues[] = []) {

@@ -1,20 +1,7 @@
+import type { KubeObject } from "../../lib/kube/objects";
 import type { JsonObject } from "./json";
 
-export interface ObjectMetadata {
-  name: string;
-  namespace?: string;
-  labels?: Record<string, string>;
-  annotations?: Record<string, string>;
-  [field: string]: any;
-}
-
-/** A Kubernetes object as it is sent to the API server. */
-export interface KubeObject {
-  apiVersion: string;
-  kind: string;
-  metadata: ObjectMetadata;
-  [field: string]: any;
-}
+export type { KubeObject };
 
 /** Annotation with the name that an object keeps, for patches and references, while a content hash changes its `metadata.name`. */
 export const STABLE_NAME = "genestack.io/stable-name";

@@ -1,16 +1,13 @@
-import { execFile } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
-import { promisify } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
-import { messageOf, UserError } from "../../lib/error";
-import { withContext } from "../../lib/kube-context";
-import { kubectlWith } from "../../lib/kubectl";
+import { UserError } from "../../lib/error";
+import { connect, list } from "../../lib/kube/client";
+import { KubeError } from "../../lib/kube/error";
+import { conditionOf } from "../../lib/kube/objects";
 import { failUpdate } from "./fail-update";
 import type { KubeObject } from "./object";
 import { isServerType, statefulSetOf } from "./servers";
 import { timeouts, WAIT_FOR, waitFor } from "./wait";
-
-const execute = promisify(execFile);
 
 const awaitedTypes = ["kubernetes:apps/v1:Deployment", "kubernetes:apps/v1:StatefulSet"];
 
@@ -102,10 +99,8 @@ function isRolling(workload: KubeObject, podOwner: KubeObject): boolean {
   return progress !== undefined && progress !== "NewReplicaSetAvailable";
 }
 
-function reasonOf({ status }: KubeObject, condition: string): string | undefined {
-  const conditions: { type: string; reason: string }[] = status?.conditions ?? [];
-  return conditions.find(({ type }) => type === condition)?.reason;
-}
+const reasonOf = (workload: KubeObject, type: string): string | undefined =>
+  conditionOf(workload, type)?.reason;
 
 const keyOf = ({ kind, metadata }: Partial<KubeObject>): string =>
   JSON.stringify([kind, metadata?.namespace, metadata?.name]);
@@ -117,8 +112,7 @@ const isContractMigration = ({ kind, metadata }: Partial<KubeObject>): boolean =
 async function deploymentsOf({ metadata }: KubeObject, flags: string[]): Promise<KubeObject[]> {
   const label = "app.kubernetes.io/instance";
   const scope = [`--namespace=${metadata.namespace}`, `--selector=${label}=${metadata.labels![label]}`];
-  const list = await kubectlWith(flags, 60)("get", "deployments", ...scope, "--output=json");
-  return (JSON.parse(list) as { items: KubeObject[] }).items;
+  return list(connect(flags), "deployments", ...scope);
 }
 
 /** False if the pods are replaced by hand, or if an annotation overrides the provider's wait. */
@@ -139,8 +133,8 @@ async function awaitRollout(workload: KubeObject, timeout: string, flags: string
   // `rollout status` does not support Galera's strategy.
   const status =
     kind === "MariaDB" ? ["wait", ...target, "--for=condition=Ready"] : ["rollout", "status", ...target];
-  const kubectl = async (...args: string[]): Promise<unknown> =>
-    execute("kubectl", [...(await withContext(flags)), ...args, `--timeout=${timeout}`]);
+  const kubectl = (...args: string[]): Promise<unknown> =>
+    connect(flags)([...args, `--timeout=${timeout}`], { timeout: undefined });
   // Pulumi already shows the workload as updated. An ephemeral message stays out of the summary.
   void pulumi.log.info(`waiting for the rollout of ${name}`, undefined, undefined, true);
   try {
@@ -152,7 +146,7 @@ async function awaitRollout(workload: KubeObject, timeout: string, flags: string
     await kubectl(...status);
   } catch (error) {
     throw new UserError(`the rollout of ${name} did not finish`, {
-      why: (error as { stderr?: string }).stderr?.trim() || messageOf(error),
+      why: (error as KubeError).detail.why,
       remedy: `read its pods' events and logs. Correct the settings, or wait for \`kubectl ${status.join(" ")}\`, before you update again; see docs/operate/updates.md#follow-an-update`,
     });
   }

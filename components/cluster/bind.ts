@@ -1,7 +1,8 @@
 import { existsSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import { UserError } from "../../lib/error";
-import { kubectlWith, NoCluster } from "../../lib/kubectl";
+import { connect } from "../../lib/kube/client";
+import { KubeError } from "../../lib/kube/error";
 import type { KubeObject } from "../chart/object";
 import { callerProvider, createDefaultProvider, expandHome, flagsOf } from "./connection";
 import { type Binding, type Deployed, deployedIn, objectsIn, readResources } from "./deployed";
@@ -20,8 +21,8 @@ export interface Target {
   recorded?: KubeObject[];
 }
 
-/** Generous: without the answer, an update of a deployed cloud is refused. */
-const identitySeconds = 30;
+/** A preview goes on without an answer, whereas an update of a deployed cloud is refused. */
+const previewSeconds = 5;
 
 /**
  * Chooses the provider, and refuses a cluster other than the one that the cloud was deployed to.
@@ -50,7 +51,7 @@ async function findTarget(
   const deployed = deployedIn(resources, name);
   const recorded = objectsIn(resources);
   if (deployed?.namespace !== undefined) checkProvider(deployed, provider, opts);
-  if (live === undefined || live instanceof NoCluster) {
+  if (live === undefined || live instanceof KubeError) {
     if (live && deployed && !pulumi.runtime.isDryRun()) throw live;
     return {
       flags,
@@ -71,10 +72,10 @@ async function findTarget(
 const urnOf = (resource: pulumi.Resource): Promise<string> =>
   new Promise((resolve) => resource.urn.apply(resolve));
 
-const identityOrReason = (flags: string[]): Promise<Identity | NoCluster> =>
-  readIdentity(kubectlWith(flags, pulumi.runtime.isDryRun() ? undefined : identitySeconds)).catch(
+const identityOrReason = (flags: string[]): Promise<Identity | KubeError> =>
+  readIdentity(connect(flags), pulumi.runtime.isDryRun() ? previewSeconds : undefined).catch(
     (error: unknown) => {
-      if (error instanceof NoCluster) return error;
+      if (error instanceof KubeError) return error;
       throw error;
     },
   );

@@ -1,5 +1,5 @@
 import { UserError } from "../../lib/error";
-import type { Kubectl } from "../../lib/kubectl";
+import type { Kubectl } from "../../lib/kube/client";
 import type { Deployed } from "./deployed";
 
 /** What tells a cluster from others, whichever kubeconfig or address reaches it. */
@@ -10,15 +10,10 @@ export interface Identity {
   namespace?: string;
 }
 
-export async function readIdentity(kubectl: Kubectl): Promise<Identity> {
-  const answer = await kubectl(
-    "get",
-    "namespaces",
-    "kube-system",
-    "openstack",
-    "--ignore-not-found",
-    "--output=jsonpath={.items[*].metadata.uid}",
-  );
+/** @param timeout seconds */
+export async function readIdentity(kubectl: Kubectl, timeout = 30): Promise<Identity> {
+  const flags = ["--ignore-not-found", "--output=jsonpath={.items[*].metadata.uid}"];
+  const answer = await kubectl(["get", "namespaces", "kube-system", "openstack", ...flags], { timeout });
   const [cluster = "", namespace] = answer.trim().split(" ");
   return { cluster, namespace };
 }

@@ -4,8 +4,8 @@ import type { Spec } from "../../settings/footprints";
 import { gatewayClass, installsCertManager, installsGateway } from "../../settings/gateway";
 import { controlPlanePlacement } from "../../settings/placement";
 import type { Patch } from "../chart";
+import { installedByCloud } from "../checks/controllers";
 import { CertManager, EnvoyGateway } from "../infrastructure";
-import { installedByCloud } from "../preflight/controllers";
 import { pullSecretFor } from "./image-pull-secret";
 
 /** What makes Gateways and gets certificates. */

@@ -1,3 +1,4 @@
+import { configMapsOf, type KubeObject } from "../chart/object";
 import { parseIni } from "../../releases/catalogue/ini";
 
 export interface EnabledBackend {
@@ -58,3 +59,15 @@ export const listedIn =
       return { name, type, options: optionsOf(name) };
     });
   };
+
+/** An annotation in the cluster, so that it also works for a rollback, which deploys an earlier stack file. */
+export const ABANDON = "genestack.io/abandon";
+
+/** Other ConfigMaps have files of these names too: those of the Jobs, and of earlier updates. */
+export function mountedFiles(objects: KubeObject[], pod?: KubeObject["spec"]): MountedFiles {
+  const mounted = configMapsOf(pod?.volumes ?? []);
+  const maps = objects.filter(
+    ({ kind, metadata }) => kind === "ConfigMap" && mounted.includes(metadata.name),
+  );
+  return Object.assign({}, ...maps.map(({ data }) => data));
+}

@@ -4,11 +4,13 @@ import type { FileFacts } from "../../releases/catalogue/model";
 import type { PublishedBuilds } from "../../releases/publishers";
 import type { Forks } from "../../releases/services";
 import type { Component } from "../../releases/versions";
+import type { Check } from "../checks/check";
 import type { ServiceBackends } from "./backend-facts";
 import type { CloudSpec } from "./cloud-spec";
 import type { LastingEffect } from "./lasting";
 import type { ImageNeed, NodeNeed, SecretNeed, SharedVolumeNeed } from "./needs";
 import type { ServiceSettings } from "./settings";
+import type { Workaround } from "./workarounds";
 
 /**
  * What the rest of the project knows about a service. It must not import Pulumi's SDK, which takes a second to load: the CLI and
@@ -42,6 +44,15 @@ export interface ServiceDefinition<Spec extends CloudSpec = CloudSpec> {
   wrongOptions?: (draft: Draft<Spec>) => string[];
   /** Throws a UserError for valid settings that do not work together. Like the functions below, only if it is installed. */
   check?: (spec: Spec) => void;
+  /** Its own checks of the cluster and of an update. */
+  checks?: readonly Check<Spec>[];
+  /** For `genestack status`, if its programs report to the database that they are up. */
+  heartbeats?: {
+    /** SQL, as `serviceQuery` builds it, for a value of the option service_down_time. */
+    query: (serviceDownTime?: number) => string;
+    /** The command that disables a program, without its host and name. */
+    disable: string;
+  };
   /** References of the images that it runs besides its own. */
   images?: (spec: Spec) => string[];
   imageNeeds?: (spec: Spec) => ImageNeed[];
@@ -111,6 +122,7 @@ export interface Upstream {
   /** Module of a Horizon plugin that is loaded only if the service is installed. */
   horizonPlugin?: string;
   tempest?: TempestPlugin;
+  workarounds?: Workaround[];
 }
 
 interface TempestPlugin {

@@ -1,7 +1,8 @@
+import { rootSql } from "../../components/live/sql";
+import { connect } from "../../lib/kube/client";
 import { project } from "../../lib/paths";
 import { duration } from "../../lib/progress";
 import { run } from "../../lib/run";
-import { rootSql } from "../sql";
 import type { Figures } from "./figures";
 
 /** A gigabyte of text that is half as long when it is compressed, as ids are, for the table of that number. */
@@ -18,7 +19,7 @@ export async function measureBackup(figures: Figures, env: Record<string, string
     const said = await run("genestack", ["backup"], { cwd: project, env });
     figures.push([what, `${duration(start)}, ${/[\d.]+ MB/.exec(said)?.[0]}`]);
   };
-  const sql = (statement: string) => rootSql(statement, { env });
+  const sql = (statement: string) => rootSql(connect(), statement, { env });
   await backup("genestack backup");
   let filled = 0;
   for (const gigabytes of [1, 10]) {

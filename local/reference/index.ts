@@ -4,18 +4,22 @@ import { parseDocument } from "yaml";
 import type { z } from "zod";
 import { project } from "../../lib/paths";
 import { schema } from "../../settings/schema";
+import { checksPage } from "./checks-page";
 import { commandsPage } from "./commands-page";
 import { imagesPage } from "./images-page";
 import { requirementFiles, serviceFacts } from "./services";
 import { descriptions } from "./settings";
 import { settingsPage } from "./settings-page";
 import { stackSchema } from "./stack-schema";
+import { workaroundsPage } from "./workarounds-page";
 
 /** Path -> what `make reference` writes there. */
 export const generatedFiles = (): Record<string, string> => ({
   "docs/reference/settings.md": `${settingsPage()}\n`,
   "docs/reference/commands.md": `${commandsPage()}\n`,
+  "docs/reference/checks.md": `${checksPage()}\n`,
   "docs/reference/images.md": `${imagesPage()}\n`,
+  "docs/reference/workarounds.md": `${workaroundsPage()}\n`,
   "settings/stack.schema.json": `${JSON.stringify(stackSchema(), undefined, 1)}\n`,
   "Pulumi.yaml": projectFile(),
   "releases/services.json": serviceFacts(),

@@ -41,7 +41,7 @@ export const scenarios = {
     "e2e/1-capacity.",
     "e2e/1-core.",
     "e2e/1-dashboards.",
-    "e2e/1-horizon-",
+    "e2e/1-horizon-sessions.",
     "e2e/1-interrupted-defaults.",
     "e2e/1-least-privilege.",
     "e2e/1-names.",
@@ -69,7 +69,12 @@ export const scenarios = {
     "e2e/3-storage-class.",
   ],
   restore: ["images/safeguards", "e2e/5-restore.", "drills/6-lost-cluster."],
-  upgrade: ["e2e/3-failed-update.", "drills/6-reverted-upgrade.", "drills/9-upgrade."],
+  upgrade: [
+    "e2e/1-horizon-compress.",
+    "e2e/3-failed-update.",
+    "drills/6-reverted-upgrade.",
+    "drills/9-upgrade.",
+  ],
   compute: ["drills/8-compute."],
   ha: ["ha/1-database.", "ha/2-", "ha/3-", "ha/4-", "ha/5-", "ha/7-"],
 };

@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { lockObject } from "../../lib/cloud-lock";
+import { kubectl } from "../../lib/kube/client";
 import { useApiServer } from "../support/api-server";
-import { kubectl } from "../support/cloud";
 import { contend, hold, holder, locked } from "../support/cloud-lock";
 
 useApiServer();
 
 for (const lease of ["a new", "an existing"])
   test(`Of six commands that start together on ${lease} Lease, one gets the lock`, async (context) => {
-    if (lease === "a new") await kubectl("delete", ...lockObject, "--ignore-not-found");
+    if (lease === "a new") await kubectl(["delete", ...lockObject, "--ignore-not-found"]);
     const contenders = Array.from({ length: 6 }, () => contend(context));
     const results = await Promise.all(contenders.map(({ hasLock }) => hasLock));
     assert.equal(results.filter(Boolean).length, 1);

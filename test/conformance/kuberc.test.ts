@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { kubectl } from "../../cli/kubectl";
+import { kubectl } from "../../lib/kube/client";
 import { run } from "../../lib/run";
 import { useApiServer } from "../support/api-server";
 

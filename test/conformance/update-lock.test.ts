@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { lockObject, readLock, requireUnlocked } from "../../lib/cloud-lock";
+import { connect } from "../../lib/kube/client";
 import { attempt, interruptChildren, run } from "../../lib/run";
 import { startApiServer } from "../support/api-server";
 import { eventually } from "../support/cloud";
@@ -27,7 +28,7 @@ const program = `
   import { readFileSync, writeFileSync } from "node:fs";
   import * as kubernetes from "@pulumi/kubernetes";
   import { flagsOf } from "./components/cluster/connection";
-  import { lockForUpdate } from "./components/preflight/lock";
+  import { lockForUpdate } from "./components/update/lock";
 
   const provider = new kubernetes.Provider("site", { kubeconfig: readFileSync("site", "utf8") });
   flagsOf(provider).then(async (flags) => {
@@ -37,10 +38,11 @@ const program = `
       new kubernetes.core.v1.ConfigMap("it", { metadata }, { provider });
   });`;
 
-const holder = async () => (await readLock(server.kubectl)).spec.holderIdentity;
+const client = () => connect([`--kubeconfig=${server.kubeconfig}`]);
+const holder = async () => (await readLock(client())).spec.holderIdentity;
 const assertLocked = () =>
   assert.rejects(
-    requireUnlocked(server.kubectl, () => {}),
+    requireUnlocked(client(), () => {}),
     /the cloud is locked.*`pulumi up` \(PID \d+ on /,
   );
 const patch = (name, fields) =>
@@ -120,7 +122,7 @@ test("An update keeps the lock through an API server outage that outlasts the le
 test("An update continues if its Lease is deleted", () =>
   withProgram(async (up) => {
     const { finish } = await startUpdate(up, "deleted");
-    await server.kubectl("delete", ...lockObject);
+    await client()(["delete", ...lockObject]);
     await sleep(15_000);
     await finish();
   }));
@@ -129,7 +131,7 @@ test("An inline program's process does not keep the lock after its update", () =
   withProgram(async (_, { folder, env }) => {
     const script = `
       import { LocalWorkspace } from "@pulumi/pulumi/automation";
-      import { lockForUpdate } from "./components/preflight/lock";
+      import { lockForUpdate } from "./components/update/lock";
 
       const program = () => lockForUpdate(["--kubeconfig=site"]);
       LocalWorkspace.createStack({ projectName: "inline", stackName: "dev", program }).then(async (stack) => {

@@ -1,4 +1,4 @@
-// @needs cloud
+// @needs default-releases
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { run } from "../../lib/run";

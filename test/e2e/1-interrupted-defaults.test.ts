@@ -13,11 +13,11 @@ async function seed(component: string, { fails = false } = {}): Promise<string> 
   const { template } = (await kubectlJson("get", "jobs", "-n", namespace, selector)).items[0].spec;
   for (const label of Object.keys(template.metadata.labels))
     if (/controller-uid|job-name/.test(label)) delete template.metadata.labels[label];
-  return runJob({ spec: { jobTemplate: { spec: { template } } } }, ({ containers: [{ command }] }) => {
-    const table = command.indexOf("/programs/seed.py") + 2;
-    command[table] = newTable;
-    if (fails) command[table + 1] = "false";
-  });
+  const [{ command }] = template.spec.containers;
+  const table = command.indexOf("/programs/seed.py") + 2;
+  command[table] = newTable;
+  if (fails) command[table + 1] = "false";
+  return runJob({ spec: { jobTemplate: { spec: { template } } } }, template.spec);
 }
 
 for (const { component, database, table, name } of [

@@ -7,7 +7,9 @@ import { genestack } from "../support/operator";
 const json = async (...args: string[]) => JSON.parse(await genestack(...args, "--stack=aio", "--json"));
 
 test("check --json has no findings on the cluster that runs the stack", async () => {
-  assert.deepEqual(await json("check"), { stack: "aio", findings: [] });
+  const { stack, findings, advice, notRun } = await json("check");
+  assert.deepEqual([stack, findings, advice], ["aio", [], []]);
+  assert.ok(notRun.every(({ hasFailed }) => !hasFailed));
 });
 
 test("images push --json copies nothing to the registry that make up has filled", async () => {

@@ -4,8 +4,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { rejectionOf } from "../../components/preflight/gateway-routes";
-import { readSiteGateway } from "../../components/preflight/site-gateway";
+import { rejectionOf } from "../../components/checks/gateway-routes";
+import { readSiteGateway } from "../../components/live/gateway";
+import { connect } from "../../lib/kube/client";
 import { attempt, run } from "../../lib/run";
 import { gatewayClass } from "../../settings/gateway";
 import { startApiServer } from "../support/api-server";
@@ -75,7 +76,7 @@ after(async () => {
 test("The preflight predicts which listeners Envoy Gateway attaches a route to", async () => {
   const names = [...Object.keys(listeners), "missing"];
   await run("kubectl", apply, applying(...names.map(route)));
-  const parents = await readSiteGateway(kubectl);
+  const parents = await readSiteGateway(connect());
   const accepted = [];
   for (const name of names) {
     const { status } = await eventually(`the status of site-${name}`, 90, async () => {
@@ -130,13 +131,13 @@ test("An update stops before it switches to a missing certificate, or to an issu
     "genestack:internalTls": { issuer: name },
   });
   assert.notEqual(code, 0);
-  assert.match(stdout, /does not meet the cloud's requirements[^]*has no Secret mistyped/);
-  assert.match(stdout, /does not meet the cloud's requirements[^]*signs each certificate with its own key/);
+  assert.match(stdout, /fails its checks[^]*has no Secret mistyped/);
+  assert.match(stdout, /fails its checks[^]*signs each certificate with its own key/);
   assert.equal((await fetch((await endpoints()).keystone!)).status, 200);
 });
 
 test("The preflight detects an HTTPRoute CRD without timeouts, with which the API server refuses the routes", async (context) => {
-  assert.equal((await readSiteGateway(kubectl)).hasTimeouts, true);
+  assert.equal((await readSiteGateway(connect())).hasTimeouts, true);
   const folder = mkdtempSync(join(tmpdir(), "genestack-gateway-"));
   const other = await startApiServer(folder);
   context.after(() => {
@@ -152,7 +153,7 @@ test("The preflight detects an HTTPRoute CRD without timeouts, with which the AP
     await run("kubectl", onOther, applying({ ...crd, metadata: { name, annotations }, status: undefined }));
     await other.kubectl("wait", "--for=condition=Established", `crd/${name}`);
   }
-  const { hasTimeouts, hasBackendTls } = await readSiteGateway(other.kubectl);
+  const { hasTimeouts, hasBackendTls } = await readSiteGateway(connect([`--kubeconfig=${other.kubeconfig}`]));
   assert.deepEqual({ hasTimeouts, hasBackendTls }, { hasTimeouts: false, hasBackendTls: false });
   await other.kubectl("create", "namespace", namespace);
   const { stderr } = await attempt("kubectl", [...onOther, "--validate=false"], applying(route("all")));

@@ -4,8 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { customItems } from "../../components/preflight/read";
-import { kubectlWith } from "../../lib/kubectl";
+import { connect, list } from "../../lib/kube/client";
 import { run } from "../../lib/run";
 import { pulumi } from "../support/cloud";
 
@@ -38,7 +37,7 @@ test("An update stops instead of skipping its checks", async (context) => {
   await failRequests(context, 2);
   const { code, stdout } = await pulumi(update);
   assert.notEqual(code, 0);
-  assert.match(stdout, /error: .*the cluster cannot be read: etcdserver: request timed out/);
+  assert.match(stdout, /error: .*these checks did not run: storage .*etcdserver: request timed out/);
 });
 
 test("An update runs its checks after a single failure", async (context) => {
@@ -52,10 +51,10 @@ test("A preview says that it has skipped them", async (context) => {
   await failRequests(context, 2);
   const { code, stdout } = await pulumi(["preview"]);
   assert.equal(code, 0, stdout);
-  assert.match(stdout, /warning: the checks are skipped, because the cluster cannot be read/);
+  assert.match(stdout, /warning: these checks did not run: storage /);
 });
 
 test("A missing CRD is no failure", async () => {
-  assert.deepEqual(await customItems(kubectlWith([], 60), "missing.cert-manager.io"), []);
-  await assert.rejects(customItems(kubectlWith([], 60), "pods", "--selector=!!"), /cannot be read/);
+  assert.deepEqual(await list(connect(), "missing.cert-manager.io"), []);
+  await assert.rejects(list(connect(), "pods", "--selector=!!"), /kubectl get pods failed/);
 });

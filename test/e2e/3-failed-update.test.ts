@@ -1,7 +1,7 @@
 // @needs default-releases
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { findCronJob, runJob } from "../../cli/jobs";
+import { findCronJob, podOf, runJob } from "../../cli/jobs";
 import { buildImages } from "../../images";
 import { pushImages } from "../../local/node/registry";
 import { eventually, kubectl, kubectlJson, namespace, pulumi, up } from "../support/cloud";
@@ -55,9 +55,16 @@ test("An update that is repeated after a timeout lets the running migration fini
 test("An update waits for a running restore", async () => {
   // The other containers do nothing once this file exists.
   const finished = "/var/lib/backup/finished";
-  const restore = runJob(await findCronJob("backup-direct-restore"), ({ initContainers }) => {
-    initContainers[1].command = ["timeout", "600", "sh", "-c", `until [ -e ${finished} ]; do sleep 1; done`];
-  });
+  const template = await findCronJob("backup-direct-restore");
+  const pod = podOf(template);
+  pod.initContainers[1].command = [
+    "timeout",
+    "600",
+    "sh",
+    "-c",
+    `until [ -e ${finished} ]; do sleep 1; done`,
+  ];
+  const restore = runJob(template, pod);
   const { metadata } = await eventually("the restore", 120, async () => {
     const selector = "app.kubernetes.io/component=direct-restore";
     const { items } = await kubectlJson("get", "pods", "-n", namespace, "-l", selector);

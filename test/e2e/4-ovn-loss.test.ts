@@ -1,7 +1,7 @@
 // @needs cloud
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { findCronJob, JobFailed, runJob } from "../../cli/jobs";
+import { findCronJob, JobFailed, podOf, runJob } from "../../cli/jobs";
 import { type Api, apiAs } from "../support/api";
 import { eventually, kubectl, kubectlJson, namespace } from "../support/cloud";
 import { nbctl, sbctl } from "../support/ovn";
@@ -31,9 +31,10 @@ async function contents(): Promise<string[]> {
 
 /** With `fails`, Neutron's sync fails if the Job starts it. */
 async function repair({ fails = false } = {}): Promise<void> {
-  await runJob((await findCronJob(cronJob))!, ({ containers: [{ command }] }) => {
-    if (fails) command[command.findIndex((word) => word.endsWith("sync-util"))] = "false";
-  });
+  const template = await findCronJob(cronJob);
+  const [{ command }] = podOf(template).containers;
+  if (fails) command[command.findIndex((word) => word.endsWith("sync-util"))] = "false";
+  await runJob(template, podOf(template));
 }
 
 async function loseVolume(): Promise<void> {

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
 import type { KubeObject } from "../../components/chart";
-import { isApi, isMigration, serviceOfJob } from "../../components/preflight/tables";
+import { isApi, isMigration } from "../../components/live/migrations";
+import { serviceOf } from "../../lib/kube/objects";
 import {
   goldenObjects,
   ovnObjects,
@@ -308,7 +309,7 @@ for (const stack of stacks) {
 
   test(`${stack}: a service with a migration has an API, which tells its release once the Job is deleted`, () => {
     const services = (wanted: (object: KubeObject) => boolean) =>
-      new Set(objects.filter(wanted).map(serviceOfJob));
+      new Set(objects.filter(wanted).map(serviceOf));
     assert.deepEqual(
       services(isApi),
       services((object) => object.kind === "Job" && isMigration(object)),

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { podSpec } from "../../components/chart/object";
-import { backendFindings } from "../../components/preflight/backends";
-import { checkSecrets } from "../../components/preflight/secrets";
+import { backendFindings } from "../../components/checks/backends";
+import { checkSecrets } from "../../components/checks/secrets";
 import { specOf } from "../../settings/footprints";
 import { cloudSettings } from "../../settings/read";
 import { services } from "../../settings/services";
@@ -53,7 +53,10 @@ test("The declared Secrets are those that the pods mount or read", async () => {
   );
   // Without patches, the rendered objects must excuse no Secret and no key.
   for (const secrets of [new Map(), new Map(needs.map(({ secret }) => [secret, new Map()]))])
-    assert.deepEqual(checkSecrets({ secrets }, spec, objects), checkSecrets({ secrets }, spec));
+    assert.deepEqual(
+      checkSecrets({ secrets, jobs: [] }, spec, objects),
+      checkSecrets({ secrets, jobs: [] }, spec),
+    );
 });
 
 test("The declared shared volumes are the ReadWriteMany claims", async () => {
@@ -82,7 +85,7 @@ test("The backends that the settings add are found in the workloads", async () =
     imageRegistry: "genestack.local",
     cinder: { backends: { nas: { type: "nfs", shares: ["10.0.0.9:/b"] } } },
   });
-  const kubectl = async (verb: string) =>
+  const kubectl = async ([verb]) =>
     verb === "get" ? JSON.stringify({ items: running }) : assert.fail("down");
   const found = await Promise.all(
     services.map(({ name, backends }) => (backends ? backendFindings(name, backends, next, kubectl) : [])),

@@ -1,7 +1,8 @@
 // @timeout 7200
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
-import { rootSql } from "../../local/sql";
+import { rootSql } from "../../components/live/sql";
+import { connect } from "../../lib/kube/client";
 import { type Api, apiAs } from "../support/api";
 import { endpoints, eventually, kubectl, mariadb, namespace, pulumi, secret } from "../support/cloud";
 import { startApiClients } from "../support/ha/api-clients";
@@ -41,7 +42,7 @@ async function assertHealthy(replicas: number): Promise<void> {
   assert.equal(pods.length, replicas);
   for (const { metadata } of pods) {
     const query = `${replicas > 1 ? "SET wsrep_sync_wait = 1;" : ""} SELECT name FROM keystone.project`;
-    const names = (await rootSql(query, {}, metadata.name)).split("\n");
+    const names = (await rootSql(connect(), query, {}, metadata.name)).split("\n");
     assert.deepEqual(
       projects.filter((name) => !names.includes(name)),
       [],
@@ -64,7 +65,7 @@ test("The root password changes without a failed API call, and the operator uses
   );
   assert.match((await mariadb("root", old, "SELECT 1")).stderr, /Access denied/);
   const readers = "SELECT COUNT(*) FROM mysql.db WHERE user = 'placement'";
-  await rootSql("REVOKE ALL PRIVILEGES, GRANT OPTION FROM placement");
+  await rootSql(connect(), "REVOKE ALL PRIVILEGES, GRANT OPTION FROM placement");
   await kubectl(
     "annotate",
     "-n",
@@ -77,7 +78,7 @@ test("The root password changes without a failed API call, and the operator uses
   await eventually(
     "the operator has restored the grant",
     120,
-    async () => Number(await rootSql(readers)) > 0,
+    async () => Number(await rootSql(connect(), readers)) > 0,
   );
   await assertHealthy(3);
 });

@@ -1,8 +1,9 @@
 // @timeout 7200
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { rootSql } from "../../components/live/sql";
+import { connect } from "../../lib/kube/client";
 import { sleep } from "../../local/node/process";
-import { rootSql } from "../../local/sql";
 import { apiAs } from "../support/api";
 import { eventually, kubectl, kubectlJson, namespace, pulumi } from "../support/cloud";
 import { allPodsAreReady, node, nodeOf, nodes, podsAreReadyOn, powerCut } from "../support/ha/cluster";
@@ -65,7 +66,7 @@ async function finishReplacement(): Promise<void> {
 }
 
 const sqlAt = (replica: number, statement: string) =>
-  rootSql(statement, { timeout: 90 }, `database-${replica}`);
+  rootSql(connect(), statement, { timeout: 90 }, `database-${replica}`);
 
 /** Stops all nodes while `outage.writes` has row 1 on every replica, and row 2 only on database-0. */
 async function cutPowerWhileReplicasLag(): Promise<void> {

@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { kubectlWith } from "../../lib/kubectl";
+import { connect } from "../../lib/kube/client";
 import { selfSigned } from "../support/certificate";
 
 const apiVersion = "client.authentication.k8s.io/v1";
@@ -44,7 +44,7 @@ test("A cluster is read although its credential plugin takes longer than the usu
     }),
   );
 
-  const answer = await kubectlWith([`--kubeconfig=${kubeconfig}`])("get", "--raw=/version");
+  const answer = await connect([`--kubeconfig=${kubeconfig}`])(["get", "--raw=/version"], { timeout: 5 });
 
   assert.equal(answer, "Bearer from-the-plugin");
 });

@@ -1,5 +1,5 @@
 import { test } from "node:test";
-import { releaseOfJob } from "../../components/preflight/tables";
+import { releaseOfJob } from "../../components/live/migrations";
 import { checkAdvisories } from "../support/advisories";
 import { kubectlJson, namespace } from "../support/cloud";
 

@@ -1,15 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { backendFindings } from "../../components/preflight/backends";
-import { kubectlWith } from "../../lib/kubectl";
+import { backendFindings } from "../../components/checks/backends";
+import { kubectl } from "../../lib/kube/client";
 import { services } from "../../settings/services";
 
 for (const { name, backends } of services.filter(({ backends }) => backends))
   test(`The preflight check can count the resources on ${name}'s backends`, async () => {
-    const kubectl = kubectlWith([], 60);
     const queries: string[] = [];
-    const recording = async (...args: string[]) => {
-      const output = await kubectl(...args);
+    const recording = async (args: string[]) => {
+      const output = await kubectl(args);
       if (args[0] === "exec") queries.push(args.at(-1)!);
       return output;
     };

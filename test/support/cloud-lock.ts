@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readLock } from "../../lib/cloud-lock";
+import { kubectl } from "../../lib/kube/client";
 import { project } from "../../lib/paths";
-import { kubectl } from "./cloud";
 
 export const locked = /the cloud is locked.*`genestack test` \(PID \d+ on /;
 export const holder = async () => (await readLock(kubectl)).spec.holderIdentity;

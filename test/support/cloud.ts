@@ -2,8 +2,9 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { stackYaml } from "../../cli/update/stack-file";
+import { rootSql } from "../../components/live/sql";
+import { connect } from "../../lib/kube/client";
 import { attempt, run, type RunResult } from "../../lib/run";
-import { rootSql } from "../../local/sql";
 import { type Overlay, project } from "./preview";
 import { stackFolder } from "./stack-copy";
 
@@ -77,7 +78,7 @@ export function mariadb(user: string, password: string, sql: string): Promise<Ru
 }
 
 /** Runs SQL as root. */
-export const sql = (statement: string): Promise<string> => rootSql(statement, { timeout: 60 });
+export const sql = (statement: string): Promise<string> => rootSql(connect(), statement, { timeout: 60 });
 
 /** A pulumi command, with settings beside those of the stack's file; the file itself stays as it is. */
 export async function pulumi(

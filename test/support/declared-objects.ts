@@ -23,9 +23,8 @@ const program = `
   import * as kubernetes from "@pulumi/kubernetes";
   import { readFileSync } from "node:fs";
   import { awaitRollouts, HelmChart, registerObject } from "./components/chart";
-  import { items } from "./components/preflight/read";
   import { filledSecret } from "./components/service/filled-secret";
-  import { kubectlWith } from "./lib/kubectl";
+  import { kubectl, list } from "./lib/kube/client";
 
   const provider = new kubernetes.Provider("cluster", {
     enableServerSideApply: true,
@@ -35,7 +34,7 @@ const program = `
   });
   class All extends pulumi.ComponentResource {
     constructor() {
-      const existing = items(kubectlWith([], 60), "deployments,statefulsets", "--namespace=${namespace}");
+      const existing = list(kubectl, "deployments,statefulsets", "--namespace=${namespace}");
       const transformations = [awaitRollouts(undefined, () => existing)];
       super("test:index:All", "all", {}, { providers: [provider], transformations });
       const { objects = [], filled, chart } = JSON.parse(readFileSync("objects.json", "utf8"));

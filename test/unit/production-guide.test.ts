@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { checkBackups } from "../../components/checks/backups";
+import { keyringFindings } from "../../components/checks/ceph";
+import { checkGatewayNeeds } from "../../components/checks/gateway";
+import { checkNewCloud } from "../../components/checks/new-cloud";
+import { checkSecrets } from "../../components/checks/secrets";
 import { alertmanager } from "../../components/monitoring/servers";
-import { checkBackups } from "../../components/preflight/backups";
-import { keyringFindings } from "../../components/preflight/ceph";
-import { checkWays } from "../../components/preflight/gateway";
-import { checkNewCloud } from "../../components/preflight/new-cloud";
-import { checkSecrets } from "../../components/preflight/secrets";
 import { specOf } from "../../settings/footprints";
 import { readSettings } from "../../settings/read";
 import { productionConfig, textOf } from "../support/manual";
@@ -27,6 +27,8 @@ async function requestedSecrets(): Promise<SecretKeys> {
   const cluster = {
     secrets: new Map(),
     apis: [],
+    jobs: [],
+    servedSecrets: [],
     gatewayClasses: [],
     certManagers: [],
     certificates: {},
@@ -35,7 +37,7 @@ async function requestedSecrets(): Promise<SecretKeys> {
   const findings = [
     ...checkSecrets(cluster, specOf(settings)),
     ...checkBackups(cluster, settings),
-    ...checkWays(cluster, settings),
+    ...checkGatewayNeeds(cluster, settings),
     ...(await keyringFindings(settings, async () => "")),
   ];
   return Object.fromEntries(

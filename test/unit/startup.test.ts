@@ -17,7 +17,17 @@ test("Reading the settings does not load the Pulumi SDK", async () => {
 });
 
 test("Help and the quick commands start without the Pulumi SDK", async () => {
-  const modules = ["commands", "check", "verify", "history", "versions", "backup", "orphans", "nodes"];
+  const modules = [
+    "commands",
+    "check",
+    "status",
+    "verify",
+    "history",
+    "versions",
+    "backup",
+    "orphans",
+    "nodes",
+  ];
   assert.deepEqual(await pulumiFilesLoadedBy(...modules.map((name) => `cli/${name}`)), []);
 });
 

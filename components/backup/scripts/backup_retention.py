@@ -7,23 +7,39 @@ import time
 
 import backup_log
 import backup_manifest
-from backup_store import backups, remedy_for
+from backup_store import FULL_REMEDY, backups, remedy_for
+
+# A full volume keeps this many of the newest backups.
+FEWEST = 3
 
 
 def prune(keep_points: int, keep_days: int) -> None:
     """A failure is only a warning, because the credentials may not be allowed to delete."""
     try:
         for point in expired(keep_points, keep_days):
-            # The manifest goes first, so that an interruption leaves an unfinished backup rather than a damaged one.
-            backups().delete(f"{point}/{backup_manifest.MANIFEST}")
-            backup_log.delete(point)
-            backups().delete_folder(point)
-            print(f"{point}: deleted")
+            delete(point)
     except Exception as error:
         if not remedy_for(error):
             raise
         remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
         print(f"Warning: cannot delete expired backups: {error}\n  fix: {remedy}", file=sys.stderr)
+
+
+def make_room(keep_points: int) -> bool:
+    """Deletes the oldest backup of a full volume, even before it expires. False if no more may go."""
+    candidates = expired(min(keep_points, FEWEST), 0)
+    if candidates:
+        print(f"Warning: the backup volume is full\n  fix: {FULL_REMEDY}", file=sys.stderr)
+        delete(min(candidates))
+    return bool(candidates)
+
+
+def delete(point: str) -> None:
+    # The manifest goes first, so that an interruption leaves an unfinished backup rather than a damaged one.
+    backups().delete(f"{point}/{backup_manifest.MANIFEST}")
+    backup_log.delete(point)
+    backups().delete_folder(point)
+    print(f"{point}: deleted")
 
 
 def expired(keep_points: int, keep_days: int) -> list[str]:

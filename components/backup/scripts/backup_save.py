@@ -1,6 +1,7 @@
 """Uploads what dump-databases.sh has written, together with the keys, as a backup."""
 
 import contextlib
+import errno
 import json
 import pathlib
 import sys
@@ -13,6 +14,10 @@ import backup_releases
 from backup_crypto import digest, file_digest
 from backup_keys import Data
 from backup_store import backups, configuration, download
+
+
+class StoreFull(OSError):
+    """Unlike a full disk of the node, this is resolved by deleting backups."""
 
 
 def save(work: pathlib.Path, why: str) -> str | None:
@@ -34,10 +39,24 @@ def save(work: pathlib.Path, why: str) -> str | None:
         "origin": backup_keys.origin(),
         "files": files,
     }
-    # The listing is written just before the dump takes its snapshot.
-    point = reserve_name(int(listing.stat().st_mtime))
     try:
-        for name, expected in files.items():
+        # The listing is written just before the dump takes its snapshot.
+        point = store(work, manifest, int(listing.stat().st_mtime))
+    except OSError as error:
+        if error.errno == errno.ENOSPC:
+            raise StoreFull(*error.args) from error
+        raise
+    size = sum((work / name).stat().st_size for name in files)
+    print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
+    for warning in backup_crypto.warnings():
+        print(f"Warning: {warning}", file=sys.stderr)
+    return point
+
+
+def store(work: pathlib.Path, manifest: dict, seconds: int) -> str:
+    point = reserve_name(seconds)
+    try:
+        for name, expected in manifest["files"].items():
             upload(point, work / name, expected)
         backup_manifest.write(point, manifest, work)
     except BaseException:
@@ -45,10 +64,6 @@ def save(work: pathlib.Path, why: str) -> str | None:
         with contextlib.suppress(Exception):
             backups().delete_folder(point)
         raise
-    size = sum((work / name).stat().st_size for name in files)
-    print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
-    for warning in backup_crypto.warnings():
-        print(f"Warning: {warning}", file=sys.stderr)
     return point
 
 

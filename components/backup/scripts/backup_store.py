@@ -13,6 +13,7 @@ from typing import BinaryIO
 import backup_retry
 
 CONFIGURATION = "/etc/backup/backup.json"
+FULL_REMEDY = "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
 CHUNK = 1 << 20
 
 
@@ -124,7 +125,7 @@ def download(store: Store, name: str, target: pathlib.Path) -> None:
 def remedy_for(error: Exception) -> str | None:
     """None unless the error comes from the store."""
     if getattr(error, "errno", None) == errno.ENOSPC:
-        return "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
+        return FULL_REMEDY
     if "CERTIFICATE_VERIFY_FAILED" in str(error) and type(error).__module__.startswith("botocore."):
         return "add the store's CA certificate as ca.crt to the Secret of genestack:backup.target"
     is_file_error = isinstance(error, OSError) and not isinstance(error, urllib.error.URLError)

@@ -11,7 +11,6 @@ Usage: restore_points.py save FOLDER WHY            uploads what dump-databases.
        restore_points.py flush SERVER...            only flushes them
 """
 
-import errno
 import json
 import os
 import pathlib
@@ -30,22 +29,17 @@ import backup_store
 
 
 def save(folder: str, why: str) -> None:
-    work = pathlib.Path(folder)
-    try:
-        point = backup_save.save(work, why)
-    except OSError as error:
-        if error.errno != errno.ENOSPC:
-            raise
-        # Otherwise a full volume would stay full, whatever the retention is.
-        prune()
-        point = backup_save.save(work, why)
-    if point:
-        prune()
-
-
-def prune() -> None:
-    if "KEEP_POINTS" in os.environ:
-        backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
+    keep_points, keep_days = int(os.environ.get("KEEP_POINTS", 0)), int(os.environ.get("KEEP_DAYS", 0))
+    while True:
+        try:
+            point = backup_save.save(pathlib.Path(folder), why)
+            break
+        except backup_save.StoreFull:
+            # Otherwise no backup would succeed until an older one has expired.
+            if not (keep_points and backup_retention.make_room(keep_points)):
+                raise
+    if point and keep_points:
+        backup_retention.prune(keep_points, keep_days)
 
 
 def before(folder: str, restore: str = "", *services: str) -> None:

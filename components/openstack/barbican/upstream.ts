@@ -43,4 +43,11 @@ export const upstream: Upstream = {
   heatResources: true,
   skylinePages: true,
   tempest: { plugin: "barbican-tempest-plugin==4.3.0", available: "barbican" },
+  workarounds: [
+    {
+      script: "barbican_purge.py",
+      upstream: "The payload of an expired secret never ages, and then fails every purge",
+      seenIn: "2026.1",
+    },
+  ],
 };

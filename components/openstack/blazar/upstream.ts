@@ -35,4 +35,12 @@ export const upstream: Upstream = {
     tests: /^blazar_tempest_plugin\.tests\.scenario\./,
     scenarios: true,
   },
+  workarounds: [
+    {
+      script: "blazar_manager.py",
+      upstream:
+        "SIGTERM abandons lease events; database connections leak; an update can set a lease's project",
+      seenIn: "2026.2",
+    },
+  ],
 };

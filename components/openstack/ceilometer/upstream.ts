@@ -25,4 +25,15 @@ export const upstream: Upstream = {
       listedSince: { service_credentials: "2026.1" },
     },
   },
+  workarounds: [
+    {
+      script: "ceilometer_notification.py",
+      upstream: "Volume notifications have the type's ID, while polling has its name",
+      seenIn: "2026.1",
+    },
+    {
+      script: "ceilometer_polling.py",
+      upstream: "No health check; 2026.1 calls Neutron's public endpoint, and 2026.2 polls no volumes",
+    },
+  ],
 };

@@ -1,5 +1,7 @@
 import type { ServiceDefinition } from "../../service/definition";
 import { backendFacts } from "./backend-facts";
+import { checks } from "./checks";
+import { metrics } from "./metrics";
 import { imageNeeds, nodeNeeds, secretNeeds } from "./needs";
 import {
   backendOptions,
@@ -51,6 +53,11 @@ export const cinder = {
   optionDefaults: backendOptions,
   wrongSettings: wrongBackends,
   wrongOptions: wrongDriverOptions,
+  checks,
+  heartbeats: {
+    query: (serviceDownTime) => metrics(serviceDownTime).queries.service_up!,
+    disable: "openstack volume service set --disable",
+  },
   imageNeeds,
   nodeNeeds,
   secretNeeds,

@@ -104,4 +104,22 @@ export const upstream: Upstream = {
   heatResources: true,
   skylinePages: true,
   tempest: { plugin: "cinder-tempest-plugin==1.17.0", available: "cinder" },
+  workarounds: [
+    {
+      script: "cinder_backup.py",
+      upstream:
+        "A backup's memory grows with its volume; older releases also run any number of backups at once",
+      seenIn: "2026.2",
+    },
+    {
+      script: "cinder_nfs.py",
+      upstream: "The NFS driver takes a new snapshot's progress of 90 % for a finished merge",
+      seenIn: "2026.1",
+    },
+    {
+      script: "default_quotas.py",
+      upstream: "Cinder copies its quota options into the database once, and then ignores them",
+      seenIn: "2026.1",
+    },
+  ],
 };

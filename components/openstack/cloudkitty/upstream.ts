@@ -50,4 +50,12 @@ export const upstream: Upstream = {
     plugin: "cloudkitty-tempest-plugin==3.1.0",
     tests: /^cloudkitty_tempest_plugin\.tests\.api\./,
   },
+  workarounds: [
+    {
+      script: "cloudkitty_processor.py",
+      upstream:
+        "Rating of a new project starts on the first of the month; an interrupted period is billed twice",
+      seenIn: "2026.1",
+    },
+  ],
 };

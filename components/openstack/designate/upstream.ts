@@ -49,4 +49,16 @@ export const upstream: Upstream = {
     available: "designate",
     tests: /^designate_tempest_plugin\.tests\.api\./,
   },
+  workarounds: [
+    {
+      script: "designate_api.py",
+      upstream: "No policy applies to the PTR records of floating IPs",
+      seenIn: "2026.1",
+    },
+    {
+      script: "designate_database.py",
+      upstream: "Updating a pool needs designate-central, and overwrites secondary zones' masters",
+    },
+    { script: "designate_producer.py", upstream: "The first error ends a periodic task", fixedIn: "2025.1" },
+  ],
 };

@@ -40,4 +40,11 @@ export const upstream: Upstream = {
     available: "freezer",
     tests: /^freezer_tempest_plugin\.tests\.freezer_api\./,
   },
+  workarounds: [
+    {
+      script: "freezer_wsgi.py",
+      upstream: "The version document at `/` has no body, and a URL may name any project",
+      seenIn: "2026.1",
+    },
+  ],
 };

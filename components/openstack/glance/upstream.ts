@@ -88,4 +88,12 @@ export const upstream: Upstream = {
   },
   heatResources: true,
   skylinePages: true,
+  workarounds: [
+    {
+      script: "glance_s3.py",
+      upstream:
+        "The S3 store holds a chunked upload in memory, ignores lost parts, and reuses no boto3 session",
+      seenIn: "2026.2",
+    },
+  ],
 };

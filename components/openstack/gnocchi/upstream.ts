@@ -37,4 +37,16 @@ export const upstream: Upstream = {
     available: "gnocchi",
     tests: /^telemetry_tempest_plugin\.scenario\.test_gnocchi\./,
   },
+  workarounds: [
+    {
+      script: "gnocchi_api.py",
+      upstream: "A user can give a resource to any project, and add metrics to any resource",
+      seenIn: "2026.1",
+    },
+    {
+      script: "gnocchi_upgrade.py",
+      upstream: "A second run on S3 fails with `BucketAlreadyOwnedByYou`",
+      seenIn: "2026.1",
+    },
+  ],
 };

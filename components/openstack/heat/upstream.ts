@@ -51,4 +51,16 @@ export const upstream: Upstream = {
   },
   skylinePages: true,
   tempest: { plugin: "heat-tempest-plugin==2.5.0", available: "heat" },
+  workarounds: [
+    {
+      script: "heat_cfn.py",
+      upstream: "Heat verifies signatures without credentials, which Keystone refuses",
+      fixedIn: "2025.1",
+    },
+    {
+      script: "heat_signals.py",
+      upstream: "No policy applies to signals through the CloudFormation API",
+      seenIn: "2026.1",
+    },
+  ],
 };

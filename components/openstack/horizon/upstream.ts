@@ -45,4 +45,14 @@ export const upstream: Upstream = {
       },
     },
   },
+  workarounds: [
+    {
+      script: "horizon_compress.py",
+      upstream: "django-compressor calls pyScss, which is not thread-safe, from four threads",
+      fixedIn: "2025.1",
+    },
+    { script: "horizon_login.py", upstream: "The login form has no default domain" },
+    { script: "horizon_wsgi.py", upstream: "Django reads a whole upload before it checks the session" },
+    { script: "local.py", upstream: "magnum-ui ignores `OPENSTACK_SSL_CACERT`", seenIn: "2026.1" },
+  ],
 };

@@ -89,4 +89,12 @@ export const upstream: Upstream = {
     available: "ironic",
     tests: /^ironic_tempest_plugin\.tests\.api\.admin\./,
   },
+  workarounds: [
+    { script: "ironic_api.py", upstream: "Some list queries leak a database connection", fixedIn: "2025.2" },
+    {
+      script: "ironic_conductor.py",
+      upstream: "The conductor waits for its own heartbeat on SIGTERM, until it is killed",
+      fixedIn: "2025.2",
+    },
+  ],
 };

@@ -31,4 +31,8 @@ export const upstream: Upstream = {
   },
   skylinePages: true,
   tempest: { plugin: "keystone-tempest-plugin==0.18.0" },
+  workarounds: [
+    { script: "keystone_totp.py", upstream: "A TOTP code alone logs in a user who has no MFA rules" },
+    { script: "bootstrap.py", upstream: "`keystone-manage bootstrap` cannot set user options" },
+  ],
 };

@@ -41,4 +41,15 @@ export const upstream: Upstream = {
     available: "magnum",
     tests: /^magnum_tempest_plugin\.tests\.api\.v1\.test_/,
   },
+  workarounds: [
+    {
+      script: "magnum_api.py",
+      upstream: "The list of templates and the statistics leak a database connection",
+      seenIn: "2026.2",
+    },
+    {
+      script: "magnum_conductor.py",
+      upstream: "The Octavia provider defaults to amphora, and a missing CA file is an error",
+    },
+  ],
 };

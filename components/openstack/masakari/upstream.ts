@@ -53,4 +53,11 @@ export const upstream: Upstream = {
   skylinePages: true,
   // It asks Keystone on every page whether the cloud has the service.
   horizonPlugin: "masakaridashboard",
+  workarounds: [
+    {
+      script: "masakari_engine.py",
+      upstream: "On SIGTERM, the engine abandons its evacuations",
+      seenIn: "2026.2",
+    },
+  ],
 };

@@ -3,6 +3,7 @@ import { type BackendFacts, listedIn } from "../../service/backend-facts";
 import type { ServiceDefinition } from "../../service/definition";
 import type { NodeNeed } from "../../service/needs";
 import type { Network } from "../ovn/network";
+import { checks } from "./checks";
 import { lasting } from "./lasting";
 import { networkOf, neutronSettings, type NeutronSpec } from "./settings";
 import { upstream } from "./upstream";
@@ -54,6 +55,7 @@ export const neutron = {
   settings: neutronSettings,
   upstream,
   lasting,
+  checks,
   backup: { disposable: ["ovn-tls", "ovn-node-ca"] },
   backends: { workload: "api", kinds: [providerNetworks, networkTypes] },
   agentRoles: { neutron: ["network", "compute"], ovn: ["network", "compute"] },

@@ -121,4 +121,31 @@ export const upstream: Upstream = {
   heatResources: true,
   skylinePages: true,
   tempest: { plugin: "neutron-tempest-plugin==2.11.0" },
+  workarounds: [
+    {
+      script: "hash_ring.py",
+      upstream: "Neutron drops the OVN events of a stopped API worker until its hash ring cache expires",
+      seenIn: "2026.2",
+    },
+    {
+      script: "metadata_agent.py",
+      upstream: "The HAProxy of each network starts a thread per CPU",
+      fixedIn: "2025.2",
+    },
+    {
+      script: "neutron_server.py",
+      upstream: "eventlet passes chunked request bodies as empty",
+      fixedIn: "2025.1",
+    },
+    {
+      script: "ovn_drop_group.py",
+      upstream: "The OVN sync creates ports before the ACLs that protect them",
+      seenIn: "2026.1",
+    },
+    {
+      script: "ovn_maintenance.py",
+      upstream: "Existing subnets keep the DHCP options that they were created with",
+      seenIn: "2026.1",
+    },
+  ],
 };

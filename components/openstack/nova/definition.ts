@@ -1,5 +1,7 @@
 import type { ServiceDefinition } from "../../service/definition";
+import { checks } from "./checks";
 import { lasting } from "./lasting";
+import { metrics } from "./metrics";
 import { imageNeeds, nodeNeeds } from "./needs";
 import {
   checkVolumes,
@@ -31,6 +33,11 @@ export const nova = {
   wrongSettings: wrongGroupNames,
   wrongOptions: wrongGroupOptions,
   check: checkVolumes,
+  checks,
+  heartbeats: {
+    query: (serviceDownTime) => metrics(serviceDownTime).queries.service_up!,
+    disable: "openstack compute service set --disable",
+  },
   images: (spec) => (runsLibvirt(spec) ? [libvirtImageOf(spec.settings)] : []),
   imageNeeds,
   nodeNeeds,

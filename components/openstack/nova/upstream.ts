@@ -50,4 +50,26 @@ export const upstream: Upstream = {
   },
   heatResources: true,
   skylinePages: true,
+  workarounds: [
+    {
+      script: "allocation_ratios.py",
+      upstream: "Nova keeps an allocation ratio after its option is removed",
+      seenIn: "2026.1",
+    },
+    {
+      script: "image_cache.py",
+      upstream: "Nova deletes base images that back the disks of instances that it does not know",
+      seenIn: "2026.1",
+    },
+    {
+      script: "nova_api.py",
+      upstream: "All cells share one `slave_connection`, so cell0 would read cell1's rows",
+      seenIn: "2026.1",
+    },
+    {
+      script: "nova_compute.py",
+      upstream: "At startup, nova-compute boots an instance that has moved since the backup",
+      seenIn: "2026.2",
+    },
+  ],
 };

@@ -20,4 +20,11 @@ export const upstream: Upstream = {
     // 2025.2 has OSSA-2026-006, so neither is the fallback.
     skyline: [rackspace(["2024.2", "2025.1"], { fallbackFor: ["2026.1", "2026.2"] }), airship(["2025.2"])],
   },
+  workarounds: [
+    {
+      script: "skyline.py",
+      upstream: "Each process may open 100 database connections (15 since 2025.2), without TLS",
+      seenIn: "2026.1",
+    },
+  ],
 };

@@ -24,4 +24,12 @@ export const upstream: Upstream = {
     available: "zaqar",
     tests: /^zaqar_tempest_plugin\.tests\.v2\./,
   },
+  workarounds: [
+    {
+      script: "zaqar_api.py",
+      upstream: "Listing claimed messages without a marker fails with 503",
+      seenIn: "2026.1",
+    },
+    { script: "zaqar_gc.py", upstream: "`zaqar-gc` does nothing", seenIn: "2026.2" },
+  ],
 };

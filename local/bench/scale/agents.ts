@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { kubectl } from "../../../cli/kubectl";
 import type { KubeObject } from "../../../components/chart/object";
 import { python } from "../../../components/service/program";
+import { kubectl } from "../../../lib/kube/client";
 import { batchesOf, waitFor } from "./hosts";
 import { computesUp } from "./load";
 

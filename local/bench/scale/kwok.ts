@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { kubectl, list } from "../../../cli/kubectl";
 import { buildGo, goModule } from "../../../images/tools/go";
+import { kubectl, list } from "../../../lib/kube/client";
 import { run } from "../../../lib/run";
 import { prioritizeControlPlane } from "../../node/cgroups";
 import { pidOf, startProcess, stopProcess } from "../../node/process";
@@ -38,7 +38,7 @@ export const stopKwok = (): Promise<void> => stopProcess(program.name);
 /** With their pods, which Kubernetes would collect slowly. */
 export async function removeNodes(): Promise<void> {
   await kubectl(["delete", "--raw=/api/v1/nodes?labelSelector=simulated"]);
-  const elsewhere = (await list("nodes")).map(({ metadata }) => `spec.nodeName!=${metadata.name}`);
+  const elsewhere = (await list(kubectl, "nodes")).map(({ metadata }) => `spec.nodeName!=${metadata.name}`);
   const query = `gracePeriodSeconds=0&fieldSelector=${elsewhere.join()}`;
   await kubectl(["delete", `--raw=/api/v1/namespaces/openstack/pods?${query}`]);
 }
@@ -46,10 +46,12 @@ export async function removeNodes(): Promise<void> {
 export async function addNodes(names: string[]): Promise<void> {
   for (const batch of batchesOf(names)) {
     await createNodes(batch);
-    const { length } = await list("nodes", "--selector=simulated");
+    const { length } = await list(kubectl, "nodes", "--selector=simulated");
     await waitFor("the DaemonSets", async () =>
-      (await list("daemonsets", "--field-selector=metadata.name!=nova-compute"))
-        .filter(({ status }) => status.numberReady < Math.max(length, status.desiredNumberScheduled))
+      (await list(kubectl, "daemonsets", "--field-selector=metadata.name!=nova-compute"))
+        .filter(
+          ({ status }) => (status?.numberReady ?? 0) < Math.max(length, status?.desiredNumberScheduled ?? 0),
+        )
         .map(({ metadata }) => metadata.name),
     );
   }

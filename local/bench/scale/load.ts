@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { kubectl } from "../../../cli/kubectl";
 import { podNames } from "../../../components/chart/stateful-set";
+import { rootSql } from "../../../components/live/sql";
+import { connect, kubectl } from "../../../lib/kube/client";
 import { run } from "../../../lib/run";
-import { rootSql } from "../../sql";
 import { type Figures, mib } from "../figures";
 
 /** A multiple of the intervals of nova-compute's frequent tasks. */
@@ -10,7 +10,7 @@ const seconds = 120;
 
 /** Returns the words of the result. */
 async function sql(pod: string, query: string): Promise<string[]> {
-  return (await rootSql(query, {}, pod)).match(/\S+/g) ?? [];
+  return (await rootSql(connect(), query, {}, pod)).match(/\S+/g) ?? [];
 }
 
 /** The simulated hosts that Nova lists as up. */

@@ -1188,7 +1188,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: neutron-ovn-repair-programs-682f709b17a0
+                      name: neutron-ovn-repair-programs-d66b1f02319c
             - emptyDir: {}
               name: state
   schedule: 2-59/5 * * * *
@@ -2795,7 +2795,7 @@ metadata:
   name: neutron-ovn-metadata-agent-ini-1eac7d869711
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-682f709b17a0
+# kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-ovn-repair-programs-d66b1f02319c
 apiVersion: v1
 data:
   northbound.py: |
@@ -3010,6 +3010,8 @@ data:
 
     Usage: ovn_repair.py IDENTITY COMMAND...    the key and certificate for OVN's databases, and Neutron's program;
                                                 OS_DATABASE__CONNECTION and OS_OVN__OVN_NB_CONNECTION say where both are
+
+    With AFTER_RESTORE set, the program runs without that comparison.
     """
 
     import os
@@ -3040,6 +3042,9 @@ data:
 
 
     def main(identity: str, *command: str) -> None:
+        if os.environ.get("AFTER_RESTORE"):
+            subprocess.run(command, check=True)
+            return
         lost = in_neutron() - in_ovn(identity)
         if lost:
             time.sleep(SETTLED)
@@ -3071,7 +3076,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: neutron
     app.kubernetes.io/part-of: genestack
-  name: neutron-ovn-repair-programs-682f709b17a0
+  name: neutron-ovn-repair-programs-d66b1f02319c
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap neutron-chart/ConfigMap/openstack/neutron-periodic-programs-a157ec1bdc2a

@@ -460,7 +460,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-4cfc0a4645c2
+                      name: backup-direct-restore-programs-a80633a1cbcf
             - name: token-cache
               secret:
                 defaultMode: 288
@@ -628,7 +628,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-9198b1289391
+                      name: backup-drill-programs-bf887f5c95f9
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -808,7 +808,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-66d0e41b5070
+                      name: backup-before-programs-70ad3de65a9f
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -816,7 +816,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-2248062b33c6
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-fb4bdc30be82
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -828,7 +828,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-2248062b33c6
+  name: backup-before-fb4bdc30be82
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -980,7 +980,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-66d0e41b5070
+                  name: backup-before-programs-70ad3de65a9f
         - emptyDir: {}
           name: work
 ---
@@ -1076,7 +1076,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-66d0e41b5070
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-70ad3de65a9f
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -1690,23 +1690,39 @@ data:
 
     import backup_log
     import backup_manifest
-    from backup_store import backups, remedy_for
+    from backup_store import FULL_REMEDY, backups, remedy_for
+
+    # A full volume keeps this many of the newest backups.
+    FEWEST = 3
 
 
     def prune(keep_points: int, keep_days: int) -> None:
         """A failure is only a warning, because the credentials may not be allowed to delete."""
         try:
             for point in expired(keep_points, keep_days):
-                # The manifest goes first, so that an interruption leaves an unfinished backup rather than a damaged one.
-                backups().delete(f"{point}/{backup_manifest.MANIFEST}")
-                backup_log.delete(point)
-                backups().delete_folder(point)
-                print(f"{point}: deleted")
+                delete(point)
         except Exception as error:
             if not remedy_for(error):
                 raise
             remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
             print(f"Warning: cannot delete expired backups: {error}\n  fix: {remedy}", file=sys.stderr)
+
+
+    def make_room(keep_points: int) -> bool:
+        """Deletes the oldest backup of a full volume, even before it expires. False if no more may go."""
+        candidates = expired(min(keep_points, FEWEST), 0)
+        if candidates:
+            print(f"Warning: the backup volume is full\n  fix: {FULL_REMEDY}", file=sys.stderr)
+            delete(min(candidates))
+        return bool(candidates)
+
+
+    def delete(point: str) -> None:
+        # The manifest goes first, so that an interruption leaves an unfinished backup rather than a damaged one.
+        backups().delete(f"{point}/{backup_manifest.MANIFEST}")
+        backup_log.delete(point)
+        backups().delete_folder(point)
+        print(f"{point}: deleted")
 
 
     def expired(keep_points: int, keep_days: int) -> list[str]:
@@ -1800,6 +1816,7 @@ data:
     """Uploads what dump-databases.sh has written, together with the keys, as a backup."""
 
     import contextlib
+    import errno
     import json
     import pathlib
     import sys
@@ -1812,6 +1829,10 @@ data:
     from backup_crypto import digest, file_digest
     from backup_keys import Data
     from backup_store import backups, configuration, download
+
+
+    class StoreFull(OSError):
+        """Unlike a full disk of the node, this is resolved by deleting backups."""
 
 
     def save(work: pathlib.Path, why: str) -> str | None:
@@ -1833,10 +1854,24 @@ data:
             "origin": backup_keys.origin(),
             "files": files,
         }
-        # The listing is written just before the dump takes its snapshot.
-        point = reserve_name(int(listing.stat().st_mtime))
         try:
-            for name, expected in files.items():
+            # The listing is written just before the dump takes its snapshot.
+            point = store(work, manifest, int(listing.stat().st_mtime))
+        except OSError as error:
+            if error.errno == errno.ENOSPC:
+                raise StoreFull(*error.args) from error
+            raise
+        size = sum((work / name).stat().st_size for name in files)
+        print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
+        for warning in backup_crypto.warnings():
+            print(f"Warning: {warning}", file=sys.stderr)
+        return point
+
+
+    def store(work: pathlib.Path, manifest: dict, seconds: int) -> str:
+        point = reserve_name(seconds)
+        try:
+            for name, expected in manifest["files"].items():
                 upload(point, work / name, expected)
             backup_manifest.write(point, manifest, work)
         except BaseException:
@@ -1844,10 +1879,6 @@ data:
             with contextlib.suppress(Exception):
                 backups().delete_folder(point)
             raise
-        size = sum((work / name).stat().st_size for name in files)
-        print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
-        for warning in backup_crypto.warnings():
-            print(f"Warning: {warning}", file=sys.stderr)
         return point
 
 
@@ -1917,6 +1948,7 @@ data:
     import backup_retry
 
     CONFIGURATION = "/etc/backup/backup.json"
+    FULL_REMEDY = "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
     CHUNK = 1 << 20
 
 
@@ -2028,7 +2060,7 @@ data:
     def remedy_for(error: Exception) -> str | None:
         """None unless the error comes from the store."""
         if getattr(error, "errno", None) == errno.ENOSPC:
-            return "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
+            return FULL_REMEDY
         if "CERTIFICATE_VERIFY_FAILED" in str(error) and type(error).__module__.startswith("botocore."):
             return "add the store's CA certificate as ca.crt to the Secret of genestack:backup.target"
         is_file_error = isinstance(error, OSError) and not isinstance(error, urllib.error.URLError)
@@ -2339,7 +2371,6 @@ data:
            restore_points.py flush SERVER...            only flushes them
     """
 
-    import errno
     import json
     import os
     import pathlib
@@ -2358,22 +2389,17 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        work = pathlib.Path(folder)
-        try:
-            point = backup_save.save(work, why)
-        except OSError as error:
-            if error.errno != errno.ENOSPC:
-                raise
-            # Otherwise a full volume would stay full, whatever the retention is.
-            prune()
-            point = backup_save.save(work, why)
-        if point:
-            prune()
-
-
-    def prune() -> None:
-        if "KEEP_POINTS" in os.environ:
-            backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
+        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", 0)), int(os.environ.get("KEEP_DAYS", 0))
+        while True:
+            try:
+                point = backup_save.save(pathlib.Path(folder), why)
+                break
+            except backup_save.StoreFull:
+                # Otherwise no backup would succeed until an older one has expired.
+                if not (keep_points and backup_retention.make_room(keep_points)):
+                    raise
+        if point and keep_points:
+            backup_retention.prune(keep_points, keep_days)
 
 
     def before(folder: str, restore: str = "", *services: str) -> None:
@@ -2502,10 +2528,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-66d0e41b5070
+  name: backup-before-programs-70ad3de65a9f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-4cfc0a4645c2
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-a80633a1cbcf
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -3193,23 +3219,39 @@ data:
 
     import backup_log
     import backup_manifest
-    from backup_store import backups, remedy_for
+    from backup_store import FULL_REMEDY, backups, remedy_for
+
+    # A full volume keeps this many of the newest backups.
+    FEWEST = 3
 
 
     def prune(keep_points: int, keep_days: int) -> None:
         """A failure is only a warning, because the credentials may not be allowed to delete."""
         try:
             for point in expired(keep_points, keep_days):
-                # The manifest goes first, so that an interruption leaves an unfinished backup rather than a damaged one.
-                backups().delete(f"{point}/{backup_manifest.MANIFEST}")
-                backup_log.delete(point)
-                backups().delete_folder(point)
-                print(f"{point}: deleted")
+                delete(point)
         except Exception as error:
             if not remedy_for(error):
                 raise
             remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
             print(f"Warning: cannot delete expired backups: {error}\n  fix: {remedy}", file=sys.stderr)
+
+
+    def make_room(keep_points: int) -> bool:
+        """Deletes the oldest backup of a full volume, even before it expires. False if no more may go."""
+        candidates = expired(min(keep_points, FEWEST), 0)
+        if candidates:
+            print(f"Warning: the backup volume is full\n  fix: {FULL_REMEDY}", file=sys.stderr)
+            delete(min(candidates))
+        return bool(candidates)
+
+
+    def delete(point: str) -> None:
+        # The manifest goes first, so that an interruption leaves an unfinished backup rather than a damaged one.
+        backups().delete(f"{point}/{backup_manifest.MANIFEST}")
+        backup_log.delete(point)
+        backups().delete_folder(point)
+        print(f"{point}: deleted")
 
 
     def expired(keep_points: int, keep_days: int) -> list[str]:
@@ -3303,6 +3345,7 @@ data:
     """Uploads what dump-databases.sh has written, together with the keys, as a backup."""
 
     import contextlib
+    import errno
     import json
     import pathlib
     import sys
@@ -3315,6 +3358,10 @@ data:
     from backup_crypto import digest, file_digest
     from backup_keys import Data
     from backup_store import backups, configuration, download
+
+
+    class StoreFull(OSError):
+        """Unlike a full disk of the node, this is resolved by deleting backups."""
 
 
     def save(work: pathlib.Path, why: str) -> str | None:
@@ -3336,10 +3383,24 @@ data:
             "origin": backup_keys.origin(),
             "files": files,
         }
-        # The listing is written just before the dump takes its snapshot.
-        point = reserve_name(int(listing.stat().st_mtime))
         try:
-            for name, expected in files.items():
+            # The listing is written just before the dump takes its snapshot.
+            point = store(work, manifest, int(listing.stat().st_mtime))
+        except OSError as error:
+            if error.errno == errno.ENOSPC:
+                raise StoreFull(*error.args) from error
+            raise
+        size = sum((work / name).stat().st_size for name in files)
+        print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
+        for warning in backup_crypto.warnings():
+            print(f"Warning: {warning}", file=sys.stderr)
+        return point
+
+
+    def store(work: pathlib.Path, manifest: dict, seconds: int) -> str:
+        point = reserve_name(seconds)
+        try:
+            for name, expected in manifest["files"].items():
                 upload(point, work / name, expected)
             backup_manifest.write(point, manifest, work)
         except BaseException:
@@ -3347,10 +3408,6 @@ data:
             with contextlib.suppress(Exception):
                 backups().delete_folder(point)
             raise
-        size = sum((work / name).stat().st_size for name in files)
-        print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
-        for warning in backup_crypto.warnings():
-            print(f"Warning: {warning}", file=sys.stderr)
         return point
 
 
@@ -3420,6 +3477,7 @@ data:
     import backup_retry
 
     CONFIGURATION = "/etc/backup/backup.json"
+    FULL_REMEDY = "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
     CHUNK = 1 << 20
 
 
@@ -3531,7 +3589,7 @@ data:
     def remedy_for(error: Exception) -> str | None:
         """None unless the error comes from the store."""
         if getattr(error, "errno", None) == errno.ENOSPC:
-            return "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
+            return FULL_REMEDY
         if "CERTIFICATE_VERIFY_FAILED" in str(error) and type(error).__module__.startswith("botocore."):
             return "add the store's CA certificate as ca.crt to the Secret of genestack:backup.target"
         is_file_error = isinstance(error, OSError) and not isinstance(error, urllib.error.URLError)
@@ -4589,7 +4647,6 @@ data:
            restore_points.py flush SERVER...            only flushes them
     """
 
-    import errno
     import json
     import os
     import pathlib
@@ -4608,22 +4665,17 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        work = pathlib.Path(folder)
-        try:
-            point = backup_save.save(work, why)
-        except OSError as error:
-            if error.errno != errno.ENOSPC:
-                raise
-            # Otherwise a full volume would stay full, whatever the retention is.
-            prune()
-            point = backup_save.save(work, why)
-        if point:
-            prune()
-
-
-    def prune() -> None:
-        if "KEEP_POINTS" in os.environ:
-            backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
+        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", 0)), int(os.environ.get("KEEP_DAYS", 0))
+        while True:
+            try:
+                point = backup_save.save(pathlib.Path(folder), why)
+                break
+            except backup_save.StoreFull:
+                # Otherwise no backup would succeed until an older one has expired.
+                if not (keep_points and backup_retention.make_room(keep_points)):
+                    raise
+        if point and keep_points:
+            backup_retention.prune(keep_points, keep_days)
 
 
     def before(folder: str, restore: str = "", *services: str) -> None:
@@ -4927,10 +4979,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-4cfc0a4645c2
+  name: backup-direct-restore-programs-a80633a1cbcf
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-9198b1289391
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-bf887f5c95f9
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -5618,23 +5670,39 @@ data:
 
     import backup_log
     import backup_manifest
-    from backup_store import backups, remedy_for
+    from backup_store import FULL_REMEDY, backups, remedy_for
+
+    # A full volume keeps this many of the newest backups.
+    FEWEST = 3
 
 
     def prune(keep_points: int, keep_days: int) -> None:
         """A failure is only a warning, because the credentials may not be allowed to delete."""
         try:
             for point in expired(keep_points, keep_days):
-                # The manifest goes first, so that an interruption leaves an unfinished backup rather than a damaged one.
-                backups().delete(f"{point}/{backup_manifest.MANIFEST}")
-                backup_log.delete(point)
-                backups().delete_folder(point)
-                print(f"{point}: deleted")
+                delete(point)
         except Exception as error:
             if not remedy_for(error):
                 raise
             remedy = "allow the credentials to delete objects, or expire backups with a lifecycle rule of the bucket"
             print(f"Warning: cannot delete expired backups: {error}\n  fix: {remedy}", file=sys.stderr)
+
+
+    def make_room(keep_points: int) -> bool:
+        """Deletes the oldest backup of a full volume, even before it expires. False if no more may go."""
+        candidates = expired(min(keep_points, FEWEST), 0)
+        if candidates:
+            print(f"Warning: the backup volume is full\n  fix: {FULL_REMEDY}", file=sys.stderr)
+            delete(min(candidates))
+        return bool(candidates)
+
+
+    def delete(point: str) -> None:
+        # The manifest goes first, so that an interruption leaves an unfinished backup rather than a damaged one.
+        backups().delete(f"{point}/{backup_manifest.MANIFEST}")
+        backup_log.delete(point)
+        backups().delete_folder(point)
+        print(f"{point}: deleted")
 
 
     def expired(keep_points: int, keep_days: int) -> list[str]:
@@ -5728,6 +5796,7 @@ data:
     """Uploads what dump-databases.sh has written, together with the keys, as a backup."""
 
     import contextlib
+    import errno
     import json
     import pathlib
     import sys
@@ -5740,6 +5809,10 @@ data:
     from backup_crypto import digest, file_digest
     from backup_keys import Data
     from backup_store import backups, configuration, download
+
+
+    class StoreFull(OSError):
+        """Unlike a full disk of the node, this is resolved by deleting backups."""
 
 
     def save(work: pathlib.Path, why: str) -> str | None:
@@ -5761,10 +5834,24 @@ data:
             "origin": backup_keys.origin(),
             "files": files,
         }
-        # The listing is written just before the dump takes its snapshot.
-        point = reserve_name(int(listing.stat().st_mtime))
         try:
-            for name, expected in files.items():
+            # The listing is written just before the dump takes its snapshot.
+            point = store(work, manifest, int(listing.stat().st_mtime))
+        except OSError as error:
+            if error.errno == errno.ENOSPC:
+                raise StoreFull(*error.args) from error
+            raise
+        size = sum((work / name).stat().st_size for name in files)
+        print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
+        for warning in backup_crypto.warnings():
+            print(f"Warning: {warning}", file=sys.stderr)
+        return point
+
+
+    def store(work: pathlib.Path, manifest: dict, seconds: int) -> str:
+        point = reserve_name(seconds)
+        try:
+            for name, expected in manifest["files"].items():
                 upload(point, work / name, expected)
             backup_manifest.write(point, manifest, work)
         except BaseException:
@@ -5772,10 +5859,6 @@ data:
             with contextlib.suppress(Exception):
                 backups().delete_folder(point)
             raise
-        size = sum((work / name).stat().st_size for name in files)
-        print(f"{point}: {len(databases)} databases and {len(secrets)} Secrets in {size / 1e6:.1f} MB, read back and complete", flush=True)
-        for warning in backup_crypto.warnings():
-            print(f"Warning: {warning}", file=sys.stderr)
         return point
 
 
@@ -5845,6 +5928,7 @@ data:
     import backup_retry
 
     CONFIGURATION = "/etc/backup/backup.json"
+    FULL_REMEDY = "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
     CHUNK = 1 << 20
 
 
@@ -5956,7 +6040,7 @@ data:
     def remedy_for(error: Exception) -> str | None:
         """None unless the error comes from the store."""
         if getattr(error, "errno", None) == errno.ENOSPC:
-            return "set genestack:backup.target to a larger size; or keep fewer backups with genestack:backup.keep"
+            return FULL_REMEDY
         if "CERTIFICATE_VERIFY_FAILED" in str(error) and type(error).__module__.startswith("botocore."):
             return "add the store's CA certificate as ca.crt to the Secret of genestack:backup.target"
         is_file_error = isinstance(error, OSError) and not isinstance(error, urllib.error.URLError)
@@ -6396,7 +6480,6 @@ data:
            restore_points.py flush SERVER...            only flushes them
     """
 
-    import errno
     import json
     import os
     import pathlib
@@ -6415,22 +6498,17 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        work = pathlib.Path(folder)
-        try:
-            point = backup_save.save(work, why)
-        except OSError as error:
-            if error.errno != errno.ENOSPC:
-                raise
-            # Otherwise a full volume would stay full, whatever the retention is.
-            prune()
-            point = backup_save.save(work, why)
-        if point:
-            prune()
-
-
-    def prune() -> None:
-        if "KEEP_POINTS" in os.environ:
-            backup_retention.prune(int(os.environ["KEEP_POINTS"]), int(os.environ["KEEP_DAYS"]))
+        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", 0)), int(os.environ.get("KEEP_DAYS", 0))
+        while True:
+            try:
+                point = backup_save.save(pathlib.Path(folder), why)
+                break
+            except backup_save.StoreFull:
+                # Otherwise no backup would succeed until an older one has expired.
+                if not (keep_points and backup_retention.make_room(keep_points)):
+                    raise
+        if point and keep_points:
+            backup_retention.prune(keep_points, keep_days)
 
 
     def before(folder: str, restore: str = "", *services: str) -> None:
@@ -6719,7 +6797,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-9198b1289391
+  name: backup-drill-programs-bf887f5c95f9
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-e8a292885f3b

@@ -22,7 +22,7 @@ before(async () => {
   asked = join(folder, "asked");
   writeFileSync(
     join(folder, "kubectl"),
-    `#!/bin/sh\necho "$@" >>${asked}\ncase $3 in */stuck) echo timed out >&2; exit 1; esac\n`,
+    `#!/bin/sh\n[ $1 != config ] || exit 0\nshift\necho "$@" >>${asked}\ncase $3 in */stuck) echo timed out >&2; exit 1; esac\n`,
   );
   chmodSync(join(folder, "kubectl"), 0o755);
   process.env.PATH = `${folder}:${PATH}`;

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { requireUnlocked } from "../../../lib/cloud-lock";
+import { errorOf } from "../../../lib/kube/error";
 import { run } from "./run";
 import { calls, folder, give, useStubs } from "./stubs";
 
@@ -51,7 +52,7 @@ test("A restore into a cluster without the namespace needs no lock", async () =>
 /** Runs the check against these successive states of the Lease, and returns the patches that it sent. */
 async function check(leases, patch = async () => "") {
   const patches = [];
-  const kubectl = async (verb, ...args) => {
+  const kubectl = async ([verb, ...args]) => {
     if (verb === "get") return JSON.stringify(leases.shift());
     patches.push(args.at(-1));
     return patch();
@@ -75,7 +76,7 @@ test("A lock that nobody renews is freed, on the condition that it has not chang
   assert.deepEqual(await check([held("1", 0), free]), [
     '--patch={"metadata":{"resourceVersion":"1"},"spec":null}',
   ]);
-  const refuse = (reason) => () => Promise.reject(new Error(`Error from server (${reason})`));
+  const refuse = (reason) => () => Promise.reject(errorOf("patch", `Error from server (${reason})`, ""));
   await assert.rejects(check([held("1", 0), held("2")], refuse("Conflict")), /is locked/);
   await assert.rejects(check([held("1", 0)], refuse("Forbidden")), /Forbidden/);
 });

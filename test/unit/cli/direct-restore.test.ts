@@ -102,7 +102,8 @@ test("A pending operation counts only until a later update has succeeded", async
 });
 
 test("Nothing is restored if the current data cannot be backed up", async () => {
-  give("status", { status: { conditions: [{ type: "Failed", status: "True" }] } });
+  give("failed", { status: { conditions: [{ type: "Failed", status: "True" }] } });
+  give("fault", `! grep -q '"before"' calls || cp failed status`);
   await assert.rejects(restore(), /the Job failed/);
   assert.match(calls(), /"before"/);
   assert.doesNotMatch(calls(), /"fetch"|rollout/);
@@ -122,7 +123,7 @@ test("It finishes after its terminal is lost", { timeout: 90_000 }, async () => 
 
 test("It stays on its cluster when the current context changes meanwhile", async () => {
   // The stub fails for any context but the first.
-  give("fault", '[ "$2" != current-context ] || ! grep -q "kubectl create" calls || { echo other; exit; }');
+  give("fault", '[ "$2" != view ] || ! grep -q "kubectl create" calls || { echo other; exit; }');
   await restore();
   assert.match(calls(), /^kubectl rollout status/m);
 });

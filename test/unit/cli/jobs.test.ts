@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { runJob } from "../../../cli/jobs";
+import { podOf, runJob } from "../../../cli/jobs";
 import { lossSince, restorePoints } from "../../../cli/restore-points";
 import { calls, cronJob, give, point, useStubs } from "./stubs";
 
 useStubs();
 
-const status = "get --namespace openstack job";
-const start = (signal?) => runJob(cronJob, () => {}, signal);
+const status = "get job";
+const start = (signal?) => runJob(cronJob, podOf(cronJob), signal);
 
 /** A script for the stub of kubectl, which runs `action` for the first two calls that start with `prefix`. */
 const twice = (prefix, action) =>

@@ -17,7 +17,7 @@ async function sync(context: TestContext, service: string, script: string) {
   const pods = JSON.stringify({
     items: [{ metadata: { name: "api", labels }, status: { phase: "Running" } }],
   });
-  const kubectl = `#!/bin/sh\nif [ $1 = get ]; then echo '${pods}'; elif [ $1 = exec ]; then ${script}; fi`;
+  const kubectl = `#!/bin/sh\nif [ $2 = get ]; then echo '${pods}'; elif [ $2 = exec ]; then ${script}; fi`;
   writeFileSync(join(folder, "kubectl"), kubectl, { mode: 0o755 });
   process.env.PATH = `${folder}:${PATH}`;
   const log = context.mock.method(console, "log", () => {});

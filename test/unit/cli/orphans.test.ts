@@ -12,13 +12,14 @@ import { run } from "./run";
 const stubs = {
   kubectl: `#!/bin/sh
 cd "$(dirname "$0")"
-[ "$1" != config ] || exit
+[ "$1" != config ] || exit 0
+shift
 [ "$2" != lease ] || exec sed "s/RENEWED/$$/" lease.json
 [ "$1" != create ] && [ "$2" != configmap ] || exit 0
 [ "$1" != get ] || exec cat pods.json
-[ ! -e "$3.down" ] || { echo "container not found" >&2; exit 1; }
-export POD="$3" OS_DATABASE__CONNECTION=url OS_API_DATABASE__CONNECTION=url
-shift 6
+[ ! -e "$2.down" ] || { echo "container not found" >&2; exit 1; }
+export POD="$2" OS_DATABASE__CONNECTION=url OS_API_DATABASE__CONNECTION=url
+shift 5
 [ "$1" != cat ] || exec echo "enabled_backends = file:file,bucket:s3"
 shift
 sed "s|/var/lib/nova/instances|instances|" | python3 -S "$@"`,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { run } from "./run";
-import { calls, give, useStubs } from "./stubs";
+import { calls, give, keystonePod, useStubs } from "./stubs";
 
 useStubs();
 
@@ -27,7 +27,7 @@ const daemonSet = (desiredNumberScheduled) => ({
 const statefulSet = { kind: "StatefulSet", metadata: { uid: "conductor" } };
 
 function restoreWith(unready, stateful) {
-  give("pods", { items: [unready] });
+  give("pods", { items: [unready, keystonePod] });
   give("nodes", { items: [node("lost", "Unknown"), node("up", "True")] });
   give("daemonsets,statefulsets", { items: stateful });
   give("fault", 'case $1.$2 in get.pods | get.nodes | get.daemonsets,statefulsets) exec cat "$2" ;; esac');

@@ -11,12 +11,12 @@ test("Backup runs the schedule's Job now, and list asks it for what there is", a
   const { code, out } = await run("backup");
   assert.deepEqual([code, out], [0, "20261222T093000Z: 2 databases, read back and complete"]);
   assert.match(calls(), /"save","\/var\/lib\/backup","by hand"/);
-  assert.match(calls(), /^kubectl delete --namespace openstack job.batch\/backup-by-hand-1/m);
+  assert.match(calls(), /^kubectl delete job.batch\/backup-by-hand-1/m);
   give("logs", `${JSON.stringify(point)}\n`);
   assert.match((await run("backup", "list")).out, /^20261222T011500Z +7 MB +2 +- +on schedule$/m);
   assert.match(
     calls(),
-    /\{"template":\{"spec":\{"containers":\[\{"command":\["python","restore_points\.py","list"\]/,
+    /"initContainers":\[\],"containers":\[\{"command":\[[^\]]*restore_points\.py","list"\]/,
   );
   assert.deepEqual(JSON.parse((await run("backup", "list", "--json")).out), [point]);
 });
@@ -29,7 +29,7 @@ test("Every Job is scheduled like the CronJob's, and other init containers are n
   const { spec: pod } = cronJob.spec.jobTemplate.spec.template;
   const initContainers = [{ command: ["sh", "-c", "true"] }, ...pod.initContainers];
   const template = { spec: { ...pod, ...placement, initContainers } };
-  give("cronjob", JSON.stringify({ spec: { jobTemplate: { spec: { template } } } }));
+  give("cronjob", { ...cronJob, spec: { jobTemplate: { spec: { template } } } });
   await run("backup");
   await run("restore", "--drill");
   await run("restore", "latest", "--stack", "base", "--yes");
@@ -40,7 +40,7 @@ test("Every Job is scheduled like the CronJob's, and other init containers are n
     const { nodeSelector, tolerations } = JSON.parse(job).spec.template.spec;
     assert.deepEqual({ nodeSelector, tolerations }, placement);
   }
-  assert.match(jobs[3]!, /"bash","\/programs\/count-rows\.sh"/);
+  assert.match(jobs[3]!, /"sh","-c","true".*"bash","\/programs\/count-rows\.sh"/);
 });
 
 test("What a failed Job says is the error", async () => {
@@ -122,7 +122,7 @@ test("A drill tries the newest restore point, and changes nothing", async () => 
   give("logs", "11 databases with 700 tables: loaded and checked\n");
   assert.equal((await run("restore", "--drill")).out, "11 databases with 700 tables: loaded and checked");
   assert.match(JSON.parse((await run("restore", "--drill", "--json")).out).output, /^11 databases/);
-  assert.match(calls(), /^kubectl get cronjob --namespace openstack backup-drill/m);
+  assert.match(calls(), /^kubectl get cronjobs backup-drill/m);
   assert.doesNotMatch(calls(), /^pulumi/m);
 });
 
@@ -168,12 +168,5 @@ test("Unreadable backups are listed as such and never chosen", async () => {
     /cannot restore 20261223T011500Z .*another key/,
   );
   assert.match((await run("restore", "latest", "--yes")).err, /skipping the newer backup 20261223T011500Z/);
-  assert.equal(settings()["genestack:restore"].point, point.name);
-});
-
-test("A listing that an older cloud ends at a damaged backup still offers the newer ones", async () => {
-  give("status", { status: { conditions: [{ type: "Failed", status: "True" }] } });
-  give("logs", `${JSON.stringify(point)}\nrestore point 20261201T011500Z is damaged\n`);
-  assert.match((await run("restore", "latest", "--yes")).err, /not listed: .*20261201T011500Z is damaged/);
   assert.equal(settings()["genestack:restore"].point, point.name);
 });

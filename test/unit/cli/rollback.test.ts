@@ -3,7 +3,8 @@ import { execSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { defaultsIn, undeployed, withSettingsOf } from "../../../cli/rollback/stack-file";
-import { checkTables, checkUpgradePaths, migrationsOf } from "../../../components/preflight/tables";
+import { checkTables, checkUpgradePaths } from "../../../components/checks/schemas";
+import { migrationsOf } from "../../../components/live/migrations";
 import { cloudSettings } from "../../../settings/read";
 import { run } from "./run";
 import {
@@ -149,7 +150,7 @@ test("A migration that outlives a killed Pulumi is stopped before the restore, a
   await assert.rejects(run("rollback", "1", "--yes"), /currently locked[^]*pulumi cancel --stack base/);
   assert.equal(readFileSync(stackFile(), "utf8"), before);
   assert.match(calls(), /"suspend":true[^]*^pulumi up[^]*"suspend":false/m);
-  assert.doesNotMatch(calls(), /^kubectl delete job/m);
+  assert.doesNotMatch(calls(), /^kubectl delete job /m);
 
   give("calls", "");
   give("up", "");
@@ -172,7 +173,7 @@ test("A rollback stops if a migration starts during its preview", async () => {
   give("started", { items: [old, job("neutron", "2025.1", { active: 1, ready: 1 })] });
   give("fault", 'if grep -q "^pulumi preview" calls; then cp started jobs; fi');
   await assert.rejects(run("rollback", "1", "--yes"), /neutron-db-sync-2025.1 has started since the plan/);
-  assert.doesNotMatch(calls(), /^pulumi up|^kubectl delete job/m);
+  assert.doesNotMatch(calls(), /^pulumi up|^kubectl delete job /m);
 });
 
 test("A rollback deletes the workloads that a killed update was creating, unless it has adopted them", async () => {

@@ -21,8 +21,8 @@ function givePhases(...phases) {
     "fault",
     `case "$*" in
       create*) cat >pod; exit ;;
-      "get pod "*)
-        phase=$(head -n "$(grep -c "get pod " calls)" phases | tail -n 1)
+      "get pods "*)
+        phase=$(head -n "$(grep -c "get pods " calls)" phases | tail -n 1)
         [ $phase != outage ] || { echo "Unable to connect to the server" >&2; exit 1; }
         [ $phase = absent ] || sed 's/^{/{"status": {"phase": "'$phase'"},/' pod
         exit ;;

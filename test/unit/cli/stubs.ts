@@ -52,9 +52,12 @@ const pod = {
   initContainers: [{ command: ["bash", "/programs/dump-databases.sh", "/var/lib/backup", "--host=db"] }],
   containers: [{ command: ["python", "restore_points.py", "save", "/var/lib/backup", "on schedule"] }],
 };
-export const cronJob = { spec: { jobTemplate: { spec: { template: { spec: pod } } } } };
+export const cronJob = {
+  metadata: { name: "backup-points" },
+  spec: { jobTemplate: { spec: { template: { spec: pod } } } },
+};
 
-const keystonePod = {
+export const keystonePod = {
   metadata: { labels: { "app.kubernetes.io/name": "keystone", "app.kubernetes.io/component": "api" } },
   spec: { containers: [] },
   status: { phase: "Running" },
@@ -81,10 +84,10 @@ export const state = {
 
 export const config = { footprint: "aio", domain: "192.0.2.1" };
 
-const kubectl = `[ "$1" = --context=dfw ] && shift || [ "$1" = config ] || { echo "no --context" >&2; exit 1; }
+const kubectl = `[ "$1 $2" = "--context=dfw --namespace=openstack" ] && shift 2 || [ "$1" = config ] || { echo "no --context" >&2; exit 1; }
 case "$*" in
   "get lease"*) exec sed "s/RENEWED/$$/" lease ;;
-  "get configmap"*) exec cat record ;;
+  "get configmap "*) exec cat record ;;
   "apply "*) exec node -p 'JSON.parse(fs.readFileSync(0)).data.restore' >record ;;
   "delete configmap"*) exec true >record ;;
   "replace "*|"patch lease"*) printf '%s %s\\n' "$*" "$(cat)" >>locks; exit ;;
@@ -92,15 +95,18 @@ esac
 echo "kubectl $*" >>calls
 . ./fault
 case "$*" in
-  "config current-context"*) echo dfw ;;
+  "config view"*) echo dfw ;;
   "get namespaces"*) cat identity ;;
-  "get deployments,statefulsets,daemonsets --output=json"*) cat health ;;
+  "get deployments,statefulsets,daemonsets --output=json"*|"get deployments,statefulsets --namespace=openstack "*) cat health ;;
+  "get daemonsets"*|"get deployments,statefulsets --namespace="*) echo '{"items": []}' ;;
   "get deployments"*) cat workloads ;;
   *backup-direct-restore*) cat template ;;
   "get statefulsets"*) echo statefulset.apps/nova-conductor ;;
   "rollout status"*) . ./rollout ;;
   "get pods"*"--output=json") cat pods ;;
+  "get cronjobs --selector"*) echo '{"items": []}' ;;
   "get cronjob"*) cat cronjob ;;
+  "get configmaps"*) ;;
   "get jobs"*) cat jobs ;;
   create*)
     # As a whole line, because a concurrent call may log next.

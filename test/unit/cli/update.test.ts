@@ -151,7 +151,7 @@ test("Ctrl-C reaches Pulumi, which is awaited", { timeout: 60_000 }, async () =>
 });
 
 test("No update starts if the current context has changed since the preview", () => {
-  give("fault", '[ "$2" != current-context ] || ! grep -q "pulumi preview" calls || { echo other; exit; }');
+  give("fault", '[ "$2" != view ] || ! grep -q "pulumi preview" calls || { echo other; exit; }');
   return assertRefused(/current context is no longer "dfw"/);
 });
 

@@ -54,7 +54,7 @@ test("The steps run in order, and leave one release setting", async () => {
   );
   // An update that changes a schema takes its own backup.
   assert.deepEqual(changes(), ["backup", "up", "backup", "up", "up", "up", "restart", "up"]);
-  assert.match(calls(), /rollout restart deployment\/nova-api --namespace/);
+  assert.match(calls(), /rollout restart deployment\/nova-api$/m);
   assert.equal(String(settings()["genestack:release"]), "2026.1");
   assert.equal(settings()["genestack:keystone"], undefined);
 });

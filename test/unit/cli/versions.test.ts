@@ -98,7 +98,9 @@ test("A package's version is read from a pod, and what is not known is said", as
   const running = [container(), { ...glance, ready: false }, container({ image: haproxy })];
   const [keystone, unready, proxy] = componentsOf(settings, running);
   const answered = (script: string, component = keystone!) => {
-    writeFileSync(join(folder, "kubectl"), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    writeFileSync(join(folder, "kubectl"), `#!/bin/sh\n[ $1 != config ] || exit 0\n${script}\n`, {
+      mode: 0o755,
+    });
     return packageOf(component);
   };
   assert.equal(await answered("echo /lib/python3.11/site-packages/keystone-25.0.0.dist-info"), "25.0.0");

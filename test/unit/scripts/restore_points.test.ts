@@ -375,24 +375,46 @@ test("a volume that is full or away is named with a way out, and keeps what it h
   assert.deepEqual(readdirSync(folders.points), [point]);
 });
 
-test("A full volume is pruned to make room, but no further than the retention allows", { skip }, async () => {
-  const old = [await save({}, 30), await save({}, 20), await save({}, 10)];
-  const points = () => readdirSync(folders.points).sort();
-  const saveKeeping = (points: number) => {
+test(
+  "A full volume is pruned to make room, but keeps its three newest backups unless the retention is lower",
+  { skip },
+  async () => {
+    const old = [await save({}, 30), await save({}, 20), await save({}, 10)];
+    const points = () => readdirSync(folders.points).sort();
+    const saveKeeping = (points: number) => {
+      writeFileSync(join(folders.work, "databases.tsv"), "keystone\t1024\n");
+      writeFileSync(join(folders.work, "databases.sql.zst"), dump);
+      const env = { KEEP_POINTS: `${points}`, KEEP_DAYS: "1" };
+      return restorePoints(["save", folders.work, "by hand"], { env, capacity: 3 });
+    };
+    assert.match((await saveKeeping(3)).stderr, /No space left/);
+    assert.deepEqual(points(), old);
+
+    const { code, stderr } = await saveKeeping(2);
+    assert.equal(code, 0, stderr);
+    const [kept, added, ...others] = points();
+    assert.deepEqual([kept, others], [old[2], []]);
+    assert.ok(added! > kept!);
+  },
+);
+
+test(
+  "A full volume loses its oldest backups before they expire, and only as many as needed",
+  { skip },
+  async () => {
+    const old = [];
+    for (const days of [5, 4, 3, 2, 1]) old.push(await save({}, days));
     writeFileSync(join(folders.work, "databases.tsv"), "keystone\t1024\n");
     writeFileSync(join(folders.work, "databases.sql.zst"), dump);
-    const env = { KEEP_POINTS: `${points}`, KEEP_DAYS: "1" };
-    return restorePoints(["save", folders.work, "by hand"], { env, capacity: 3 });
-  };
-  assert.match((await saveKeeping(3)).stderr, /No space left/);
-  assert.deepEqual(points(), old);
+    const env = { KEEP_POINTS: "14", KEEP_DAYS: "14" };
 
-  const { code, stderr } = await saveKeeping(2);
-  assert.equal(code, 0, stderr);
-  const [kept, added, ...others] = points();
-  assert.deepEqual([kept, others], [old[2], []]);
-  assert.ok(added! > kept!);
-});
+    const { code, stderr } = await restorePoints(["save", folders.work, "by hand"], { env, capacity: 5 });
+
+    assert.equal(code, 0, stderr);
+    assert.match(stderr, /the backup volume is full/);
+    assert.deepEqual(readdirSync(folders.points).sort().slice(0, -1), old.slice(1));
+  },
+);
 
 /** Writes a dump and parts of its log, as follow-databases.sh does. */
 function writeCopy(name: string, parts: Record<string, string>): string {

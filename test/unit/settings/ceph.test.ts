@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { usedPools } from "../../../components/ceph/pools";
+import { keyringFindings } from "../../../components/checks/ceph";
 import { backendsOf } from "../../../components/openstack/cinder/settings";
 import { storesOf } from "../../../components/openstack/glance/stores";
 import { poolVariable } from "../../../components/openstack/nova/ceph";
-import { keyringFindings } from "../../../components/preflight/ceph";
-import { instanceDiskFindings } from "../../../components/preflight/instance-disks";
+import { instanceDiskFindings } from "../../../components/openstack/nova/instance-disks";
 import { keystoneOptions } from "../../../local/ceph/gateway";
 import { specOf } from "../../../settings/footprints";
 import { cloudSettings } from "../../../settings/read";
@@ -72,7 +72,7 @@ test("Instance disks change their backend only if Nova confirms that there are n
       metadata: { name, namespace: "openstack" },
       spec: { template: { spec: { containers } } },
     }));
-    return (await instanceDiskFindings(read(ceph), daemonSets, answer)).length;
+    return (await instanceDiskFindings(specOf(read(ceph)), daemonSets, answer)).length;
   };
   assert.equal(await refusals(undefined, {}), 0);
   assert.equal(await refusals("vms", { monitors }), 0);

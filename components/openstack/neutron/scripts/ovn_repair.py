@@ -8,6 +8,8 @@ https://docs.openstack.org/neutron/latest/contributor/internals/ovn/db_sync_util
 
 Usage: ovn_repair.py IDENTITY COMMAND...    the key and certificate for OVN's databases, and Neutron's program;
                                             OS_DATABASE__CONNECTION and OS_OVN__OVN_NB_CONNECTION say where both are
+
+With AFTER_RESTORE set, the program runs without that comparison.
 """
 
 import os
@@ -38,6 +40,9 @@ def in_ovn(identity: str) -> set[str]:
 
 
 def main(identity: str, *command: str) -> None:
+    if os.environ.get("AFTER_RESTORE"):
+        subprocess.run(command, check=True)
+        return
     lost = in_neutron() - in_ovn(identity)
     if lost:
         time.sleep(SETTLED)

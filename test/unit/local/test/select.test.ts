@@ -52,7 +52,7 @@ test("No file follows one that spoils the cluster or brings its own", () => {
 const fixturesOf = (some) => byFixture(some).map(([first]) => first.needs);
 
 test("The standard set runs its cheap levels first, and needs one cloud of the shipped stack file", () => {
-  assert.deepEqual(fixturesOf(standardFiles(files)), ["nothing", "tools", "aio"]);
+  assert.deepEqual(fixturesOf(standardFiles(files)), ["nothing", "tools", "cloud"]);
 });
 
 for (const name of Object.keys(scenarios))
