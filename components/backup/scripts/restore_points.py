@@ -29,7 +29,7 @@ import backup_store
 
 
 def save(folder: str, why: str) -> None:
-    keep_points, keep_days = int(os.environ.get("KEEP_POINTS", 0)), int(os.environ.get("KEEP_DAYS", 0))
+    keep_points, keep_days = int(os.environ.get("KEEP_POINTS", "0")), int(os.environ.get("KEEP_DAYS", "0"))
     while True:
         try:
             point = backup_save.save(pathlib.Path(folder), why)

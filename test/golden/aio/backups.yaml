@@ -422,7 +422,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-a80633a1cbcf
+                      name: backup-direct-restore-programs-bb1ecb263944
             - emptyDir: {}
               name: work
   schedule: "@yearly"
@@ -583,7 +583,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-bf887f5c95f9
+                      name: backup-drill-programs-ff1bca1f98b4
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -763,7 +763,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-70ad3de65a9f
+                      name: backup-before-programs-5ccb33c236f6
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -771,7 +771,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-4946b2aaa926
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-5a515b5bf96f
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -783,7 +783,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-4946b2aaa926
+  name: backup-before-5a515b5bf96f
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -935,7 +935,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-70ad3de65a9f
+                  name: backup-before-programs-5ccb33c236f6
         - emptyDir: {}
           name: work
 ---
@@ -1031,7 +1031,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-70ad3de65a9f
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-5ccb33c236f6
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -2344,7 +2344,7 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", 0)), int(os.environ.get("KEEP_DAYS", 0))
+        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", "0")), int(os.environ.get("KEEP_DAYS", "0"))
         while True:
             try:
                 point = backup_save.save(pathlib.Path(folder), why)
@@ -2483,10 +2483,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-70ad3de65a9f
+  name: backup-before-programs-5ccb33c236f6
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-a80633a1cbcf
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-bb1ecb263944
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4620,7 +4620,7 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", 0)), int(os.environ.get("KEEP_DAYS", 0))
+        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", "0")), int(os.environ.get("KEEP_DAYS", "0"))
         while True:
             try:
                 point = backup_save.save(pathlib.Path(folder), why)
@@ -4934,10 +4934,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-a80633a1cbcf
+  name: backup-direct-restore-programs-bb1ecb263944
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-bf887f5c95f9
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-ff1bca1f98b4
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -6453,7 +6453,7 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", 0)), int(os.environ.get("KEEP_DAYS", 0))
+        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", "0")), int(os.environ.get("KEEP_DAYS", "0"))
         while True:
             try:
                 point = backup_save.save(pathlib.Path(folder), why)
@@ -6752,7 +6752,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-bf887f5c95f9
+  name: backup-drill-programs-ff1bca1f98b4
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-2d5a745700af

@@ -460,7 +460,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-direct-restore-programs-a80633a1cbcf
+                      name: backup-direct-restore-programs-bb1ecb263944
             - name: token-cache
               secret:
                 defaultMode: 288
@@ -628,7 +628,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-drill-programs-bf887f5c95f9
+                      name: backup-drill-programs-ff1bca1f98b4
             - emptyDir: {}
               name: work
   schedule: 40 4 * * 0
@@ -808,7 +808,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: backup-before-programs-70ad3de65a9f
+                      name: backup-before-programs-5ccb33c236f6
             - emptyDir: {}
               name: work
   schedule: 15 1 * * *
@@ -816,7 +816,7 @@ spec:
   successfulJobsHistoryLimit: 1
   timeZone: Etc/UTC
 ---
-# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-fb4bdc30be82
+# kubernetes:batch/v1:Job backups-chart/Job/openstack/backup-before-08d4af901458
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -828,7 +828,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-fb4bdc30be82
+  name: backup-before-08d4af901458
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -980,7 +980,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: backup-before-programs-70ad3de65a9f
+                  name: backup-before-programs-5ccb33c236f6
         - emptyDir: {}
           name: work
 ---
@@ -1076,7 +1076,7 @@ spec:
               - configMap:
                   name: backup-key-programs-f1d052aadaeb
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-70ad3de65a9f
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-before-programs-5ccb33c236f6
 apiVersion: v1
 data:
   backup_crypto.py: |
@@ -2389,7 +2389,7 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", 0)), int(os.environ.get("KEEP_DAYS", 0))
+        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", "0")), int(os.environ.get("KEEP_DAYS", "0"))
         while True:
             try:
                 point = backup_save.save(pathlib.Path(folder), why)
@@ -2528,10 +2528,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-before-programs-70ad3de65a9f
+  name: backup-before-programs-5ccb33c236f6
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-a80633a1cbcf
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-direct-restore-programs-bb1ecb263944
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -4665,7 +4665,7 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", 0)), int(os.environ.get("KEEP_DAYS", 0))
+        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", "0")), int(os.environ.get("KEEP_DAYS", "0"))
         while True:
             try:
                 point = backup_save.save(pathlib.Path(folder), why)
@@ -4979,10 +4979,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-direct-restore-programs-a80633a1cbcf
+  name: backup-direct-restore-programs-bb1ecb263944
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-bf887f5c95f9
+# kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-drill-programs-ff1bca1f98b4
 apiVersion: v1
 data:
   advance-counters.sh: |
@@ -6498,7 +6498,7 @@ data:
 
 
     def save(folder: str, why: str) -> None:
-        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", 0)), int(os.environ.get("KEEP_DAYS", 0))
+        keep_points, keep_days = int(os.environ.get("KEEP_POINTS", "0")), int(os.environ.get("KEEP_DAYS", "0"))
         while True:
             try:
                 point = backup_save.save(pathlib.Path(folder), why)
@@ -6797,7 +6797,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: backup
     app.kubernetes.io/part-of: genestack
-  name: backup-drill-programs-bf887f5c95f9
+  name: backup-drill-programs-ff1bca1f98b4
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap backups-chart/ConfigMap/openstack/backup-json-e8a292885f3b
