@@ -1,6 +1,6 @@
 import { checkInput, usedPools } from "../components/ceph/pools";
 import { keyringFindings } from "../components/checks/ceph";
-import { defineCheck, type Finding } from "../components/checks/check";
+import { defineCheck, type Finding } from "../components/live/check";
 import { pullSecretName } from "../components/install/image-pull-secret";
 import { programText } from "../components/service/program";
 import { messageOf } from "../lib/error";

@@ -5,7 +5,7 @@ import {
   textOfFinding,
   textOfFindings,
   textOfNotRun,
-} from "../components/checks/run";
+} from "../components/live/run-checks";
 import { liveCloud } from "../components/live/facts";
 import { kubectl } from "../lib/kube/client";
 import { specOf } from "../settings/footprints";

@@ -3,6 +3,7 @@ import { recentBackup } from "../components/checks/health/backups";
 import { exitCodes, type JsonOption, type StackOption } from "./command";
 import { printJson, withProgress } from "./output";
 import { consequencesOf } from "./plan/consequences";
+import { readDrift } from "./plan/drift";
 import { differenceFromCloud, differenceFromCommit } from "./plan/preview";
 import { foldedObjects, textOf } from "./plan/text";
 import { chooseStack, shortName, stackFolder } from "./stack";
@@ -19,15 +20,15 @@ export async function plan(options: PlanOptions): Promise<number> {
   const { against, policyPack = [] } = options;
   const stack = await chooseStack(options.stack);
   if (against === undefined) await warnOf(unfinishedRestore, recentBackup);
-  const difference = await withProgress("Previewing", () =>
+  const [difference, drift] = await withProgress("Previewing", () =>
     against === undefined
-      ? differenceFromCloud(stackFolder(), stack, policyPack)
-      : differenceFromCommit(stackFolder(), shortName(stack), against, policyPack),
+      ? Promise.all([differenceFromCloud(stackFolder(), stack, policyPack), readDrift(stack)])
+      : Promise.all([differenceFromCommit(stackFolder(), shortName(stack), against, policyPack), []]),
   );
-  const found = consequencesOf(difference);
+  const found = { ...consequencesOf(difference), drift };
   if (options.json) printJson(found);
   else if (options.markdown) console.log(textOf(stack, found, true) + foldedObjects(difference.changes));
   else console.log(textOf(stack, found));
-  const hasChanges = found.objects.length > 0 || found.encrypted.length > 0;
+  const hasChanges = [found.objects, found.encrypted, drift].some((list) => list.length > 0);
   return options.exitCode && hasChanges ? exitCodes.changes.code : 0;
 }

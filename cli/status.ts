@@ -1,6 +1,6 @@
 import { healthChecks } from "../components/checks/health";
 import { backupSchedules } from "../components/checks/health/backups";
-import { type Identified, type NotRun, runChecks, textOfFindings } from "../components/checks/run";
+import { type Identified, type NotRun, runChecks, textOfFindings } from "../components/live/run-checks";
 import { liveCloud } from "../components/live/facts";
 import { UserError } from "../lib/error";
 import { kubectl } from "../lib/kube/client";

@@ -1,6 +1,6 @@
 import { unfinishedRestore } from "../components/checks/backups";
-import type { Check } from "../components/checks/check";
-import { runChecks, textOfFinding } from "../components/checks/run";
+import type { Check } from "../components/live/check";
+import { runChecks, textOfFinding } from "../components/live/run-checks";
 import { liveCloud } from "../components/live/facts";
 import { kubectl, type Kubectl } from "../lib/kube/client";
 

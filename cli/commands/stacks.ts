@@ -30,7 +30,7 @@ export function addStackCommands(program: CliCommand): void {
     .command("plan")
     .explain(
       "Summarize what `pulumi up` would do",
-      "Lists data that would be deleted, database migrations, restarts, and changed options, images and sizes.",
+      "Lists data that would be deleted, database migrations, restarts, changed options, images and sizes, and changes by hand.",
     )
     .stackOption()
     .option(

@@ -96,7 +96,8 @@ function migrationIn(change: Required<Change>): Migration[] {
   const { before, after } = change;
   if (after.kind !== "Job" || !/-db-sync$/.test(lastingName(after))) return [];
   const [from, to] = [before, after].map((object) => releaseIn(containersOf(object)[0]?.image ?? ""));
-  if (!from || !to || from === to) return [];
+  // A return to an older release restores the tables, or keeps them.
+  if (!from || !to || from >= to) return [];
   const service = serviceOf(after);
   // A preview without the cluster does not know what runs.
   const skipped = skippedRelease(service, from, to);

@@ -1,13 +1,15 @@
 import { lastingName } from "../../components/chart/object";
+import { firstOf } from "../../lib/kube/objects";
 import { paint } from "../output";
 import type { CatalogueChange } from "./catalogue";
 import type { Change } from "./changes";
 import type { Consequences, Migration, OptionChange } from "./consequences";
+import type { Drift } from "./drift";
 import { resourceText } from "./resources";
 import type { Restart } from "./restarts";
 
 /** In this order, the weightiest first; a part without lines is left out. */
-export function textOf(stack: string, found: Consequences, markdown = false): string {
+export function textOf(stack: string, found: Consequences & { drift?: Drift[] }, markdown = false): string {
   const kept = found.lost.length === 0 ? "; its data is kept" : "";
   const parts: [title: string, lines: string[], color?: "red"][] = [
     [
@@ -37,6 +39,8 @@ export function textOf(stack: string, found: Consequences, markdown = false): st
   const shown = parts.filter(([, lines]) => lines.length > 0);
   if (shown.length === 0 && found.objects.length > 0)
     shown.push(["Changes without a restart", found.objects]);
+  if (found.drift?.length)
+    shown.push(["Changed in the cluster; an update with --refresh reverts it", found.drift.map(drift)]);
   const title = markdown ? `### Plan for stack \`${stack}\`\n\n` : "";
   if (shown.length === 0) return `${title}No changes.`;
   return (
@@ -87,6 +91,9 @@ export function foldedObjects(changes: Change[]): string {
     "</details>",
   ].join("\n");
 }
+
+const drift = ({ object, isDeleted, fields }: Drift): string =>
+  `${object}: ${isDeleted ? "deleted" : firstOf(fields)}`;
 
 const migration = ({ service, from, to, open }: Migration): string =>
   `${service}, from ${from} to ${to}. \`genestack rollback\` reverts it ${open ? "and keeps later changes" : "by restoring the backup: later changes would be lost"}`;

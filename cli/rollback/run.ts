@@ -50,6 +50,7 @@ async function rollBackTarget(
   const change = {
     verb: "Roll back",
     edit,
+    showsPlan: true,
     baseline: allowChanges ? undefined : baseline,
     prepare: async () => {
       await cancelPendingJobs(newerJobs);

@@ -4,6 +4,9 @@ import { UserError } from "../../lib/error";
 import { refuseSwitchedContext } from "../../lib/kube/context";
 import { attempt, type RunResult } from "../../lib/run";
 import { Interrupted } from "../command";
+import { consequencesOf } from "../plan/consequences";
+import { differenceIn } from "../plan/preview";
+import { textOf } from "../plan/text";
 import { stackFolder } from "../stack";
 import { deleteAbandonedWorkloads } from "./abandoned";
 import { ignoreHangup, interruptible } from "./interrupt";
@@ -21,8 +24,8 @@ export interface Change {
   edit: (file: string) => string;
   /** See `Drafts`. */
   baseline?: string;
-  /** Gets the JSON of the preview, before the confirmation. */
-  review?: (preview: string) => void;
+  /** Whether the summary of `genestack plan` precedes the confirmation. */
+  showsPlan?: boolean;
   /** Runs after the confirmation, and may return how to undo it should the update never begin. */
   prepare?: () => Promise<(() => Promise<void>) | undefined>;
   /** The command that continues a failed update. Default: `pulumi up`. */
@@ -47,13 +50,13 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
 
       signal.throwIfAborted();
       console.error("Previewing the update...");
-      const previewFlags = change.review ? [...flags, "--show-sames"] : flags;
+      const previewFlags = change.showsPlan ? [...flags, "--show-sames"] : flags;
       const preview = await checkPreviews(
         pulumi,
         { planned, baseline: change.baseline },
         previewFlags,
       ).finally(() => signal.throwIfAborted());
-      change.review?.(preview);
+      if (change.showsPlan) console.log(textOf(target.stack, consequencesOf(differenceIn(preview))));
       if (!yes && !(await confirmChange(change.verb, target, signal))) return false;
 
       // Without this process, Pulumi would die of SIGPIPE, with its lock held and operations pending.

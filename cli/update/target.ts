@@ -91,13 +91,13 @@ const unmanagedCloudError = ({ stack, context, state }: Omit<Target, "moves">): 
 /** The part of `pulumi stack export` that is readable without the passphrase. */
 interface Deployment {
   manifest?: { time: string };
-  resources?: (StoredResource & { urn: string })[];
+  resources?: (StoredResource & { urn: string; inputs?: object })[];
   secrets_providers?: { type: string };
   pending_operations?: { type: string; resource: { urn: string; type: string; inputs: KubeObject } }[];
 }
 
 /** Undefined where the stack does not exist. */
-async function readDeployment(stack: string): Promise<Deployment | undefined> {
+export async function readDeployment(stack: string): Promise<Deployment | undefined> {
   const args = ["stack", "export", "--stack", stack, "--non-interactive"];
   const { code, stdout, stderr } = await attempt("pulumi", args, { cwd: stackFolder() });
   if (code !== 0) {

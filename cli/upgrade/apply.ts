@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { checksFor } from "../../components/checks";
 import { images } from "../../components/checks/images";
 import { advisories, releaseSupport } from "../../components/checks/releases";
-import { runChecks, textOfFinding, textOfFindings } from "../../components/checks/run";
+import { runChecks, textOfFinding, textOfFindings } from "../../components/live/run-checks";
 import { UserError } from "../../lib/error";
 import type { UpgradeStep } from "../../releases/upgrades";
 import { specOf } from "../../settings/footprints";
@@ -10,9 +10,6 @@ import { backup } from "../backup";
 import { withCloudLock } from "../cloud-lock";
 import { UsageError } from "../command";
 import { paint, withProgress } from "../output";
-import { consequencesOf } from "../plan/consequences";
-import { differenceIn } from "../plan/preview";
-import { textOf } from "../plan/text";
 import { chooseStack } from "../stack";
 import { applyChange } from "../update/apply";
 import { isUnfinished } from "../update/history";
@@ -167,7 +164,7 @@ function deploy(
     verb: "Upgrade",
     edit: () => stage.file,
     baseline: options.allowChanges ? undefined : previous,
-    review: (preview: string) => console.log(textOf(target.stack, consequencesOf(differenceIn(preview)))),
+    showsPlan: true,
     prepare: async () => void (await stage.before?.()),
     retry: `genestack upgrade ${release} --apply --stack ${target.stack}`,
   };

@@ -1,6 +1,6 @@
 import type { KubeObject } from "../../components/chart/object";
 import { vitalChecks } from "../../components/checks/health";
-import { runChecks } from "../../components/checks/run";
+import { runChecks } from "../../components/live/run-checks";
 import { liveCloud } from "../../components/live/facts";
 import { UserError } from "../../lib/error";
 import { kubectl, list } from "../../lib/kube/client";

@@ -5,7 +5,7 @@ import { connect, list } from "../../lib/kube/client";
 import { KubeError } from "../../lib/kube/error";
 import { conditionOf } from "../../lib/kube/objects";
 import { failUpdate } from "./fail-update";
-import type { KubeObject } from "./object";
+import { type KubeObject, WORKLOADS } from "./object";
 import { isServerType, statefulSetOf } from "./servers";
 import { timeouts, WAIT_FOR, waitFor } from "./wait";
 
@@ -69,7 +69,7 @@ export function awaitRollouts(
  * The SDK registers a resource once it has the URNs of its dependencies. If `until` rejects, those dependents are left as they are,
  * and the program fails before the update deletes anything.
  */
-function delayDependents(resource: pulumi.Resource, until: (urn: string) => Promise<void>): void {
+export function delayDependents(resource: pulumi.Resource, until: (urn: string) => Promise<void>): void {
   // An inline program would otherwise end before a rollout without dependents.
   const release = pulumi.runtime.rpcKeepAlive();
   // The constructor sets the URN after it has run the transformations.
@@ -80,6 +80,12 @@ function delayDependents(resource: pulumi.Resource, until: (urn: string) => Prom
     });
     Object.assign(resource, { urn });
   });
+}
+
+/** After a change that did not go through the provider. */
+export async function awaitReplacedPods(object: KubeObject, flags: string[]): Promise<void> {
+  if (WORKLOADS.has(object.kind) && isAwaited(object))
+    await awaitRollout(object, timeouts(object)!.update!, flags);
 }
 
 /** A server's StatefulSet, or the workload itself. */

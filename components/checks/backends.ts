@@ -14,7 +14,7 @@ import {
   type ServiceBackends,
 } from "../service/backend-facts";
 import { queryIn } from "../service/query";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 /**
  * Backends that an update would remove or replace while they are in use. It compares the running configuration

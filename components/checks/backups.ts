@@ -3,7 +3,7 @@ import type { Spec } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
 import { commandOf, readUnfinishedRestore } from "../backup/unfinished";
 import type { Facts } from "../live/facts";
-import { defineCheck, type Finding, warning } from "./check";
+import { defineCheck, type Finding, warning } from "../live/check";
 
 const keys = ["accessKey", "secretKey", "encryptionKey"];
 

@@ -2,7 +2,7 @@ import type { Kubectl } from "../../lib/kube/client";
 import { type Spec, specOf } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
 import { type UsedPool, usedPools } from "../ceph/pools";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 /** Checks the Secrets of `genestack:ceph`. CephCheck tests them against Ceph. */
 export async function keyringFindings(settings: Settings, kubectl: Kubectl): Promise<Finding[]> {

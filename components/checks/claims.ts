@@ -1,5 +1,5 @@
 import type { KubeObject } from "../../lib/kube/objects";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 /** The provider keeps an object's inputs among its outputs. */
 type Recorded = KubeObject & { __inputs?: KubeObject };

@@ -1,6 +1,6 @@
 import { DEFAULT_KUBE_VERSION } from "../chart/object";
 import type { Facts } from "../live/facts";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 export const kubernetesVersion = defineCheck({
   id: "kubernetes-version",

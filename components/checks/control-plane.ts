@@ -12,7 +12,7 @@ import type { Spec } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
 import { bytesOf } from "../infrastructure/resources";
 import type { Facts } from "../live/facts";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 /** Why a node cannot run the control plane. */
 interface Obstacle {

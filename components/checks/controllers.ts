@@ -2,7 +2,7 @@ import type { Spec } from "../../settings/footprints";
 import { gatewayClass, installsCertManager, installsGateway } from "../../settings/gateway";
 import type { Settings } from "../../settings/schema";
 import type { Facts } from "../live/facts";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 import { namesIssuer } from "./issuers";
 import { usesSiteGateway } from "./site-gateway";
 

@@ -3,7 +3,7 @@ import type { Spec } from "../../settings/footprints";
 import { disposableSecrets } from "../../settings/services";
 import type { Facts } from "../live/facts";
 import { readersOf } from "../live/secret-references";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 type Objects = Pick<Facts, "secrets" | "workloads" | "daemonSets" | "jobs" | "roles">;
 

@@ -4,7 +4,7 @@ import type { Spec } from "../../settings/footprints";
 import { gatewayClass, installsCertManager } from "../../settings/gateway";
 import type { Settings } from "../../settings/schema";
 import type { Facts } from "../live/facts";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 type Given = Pick<
   Facts,

@@ -16,7 +16,7 @@ import { monitorsImageOf } from "../openstack/masakari/definition";
 import { computeOf, libvirtImageOf } from "../openstack/nova/settings";
 import { imageOf } from "../service/cloud-spec";
 import type { ImageNeed } from "../service/needs";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 import { type Answer, askRegistry, type Login } from "./registry";
 
 type AskRegistry = (reference: string, login?: Login) => Promise<Answer>;

@@ -7,7 +7,7 @@ import type { ServiceDefinition } from "../service/definition";
 import { backends } from "./backends";
 import { backupSecret, unfinishedRestore } from "./backups";
 import { cephKeyrings } from "./ceph";
-import type { Check } from "./check";
+import type { Check } from "../live/check";
 import { volumeReplacement } from "./claims";
 import { administrator, kubernetesVersion, metricsApi } from "./cluster";
 import { controlPlane, volumeNodes } from "./control-plane";

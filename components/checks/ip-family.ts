@@ -1,6 +1,6 @@
 import { isIPv6 } from "node:net";
 import type { Facts } from "../live/facts";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 /** Services get an address of the primary family, and the servers behind them listen only on IPv4. */
 export function checkIpFamily({ apiServiceIp }: Pick<Facts, "apiServiceIp">): Finding[] {

@@ -3,7 +3,7 @@ import { didYouMean } from "../../lib/nearest";
 import type { Spec } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
 import type { Facts } from "../live/facts";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 type Given = Pick<Facts, "issuers" | "claims">;
 

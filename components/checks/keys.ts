@@ -5,7 +5,7 @@ import { type Restore, restoreName, restoreOf } from "../backup/restore";
 import { podSpec } from "../chart/object";
 import type { Facts } from "../live/facts";
 import { readersOf } from "../live/secret-references";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 /**
  * An update would replace a lost key with a new one, or start Barbican with its public default key. A workload is created only after

@@ -1,6 +1,6 @@
 import { firstNames, isDown, type KubeObject } from "../../lib/kube/objects";
 import type { Taint } from "../../lib/kube/scheduling";
-import { defineCheck, warning } from "./check";
+import { defineCheck, warning } from "../live/check";
 
 const outOfService = "node.kubernetes.io/out-of-service";
 

@@ -1,7 +1,7 @@
 import type { Spec } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
 import type { Facts } from "../live/facts";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 /** There must be one Prometheus operator: a second would overwrite the definitions of the first. */
 export function checkMonitoring(

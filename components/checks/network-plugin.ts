@@ -2,7 +2,7 @@ import type { KubeObject } from "../../lib/kube/objects";
 import type { Spec } from "../../settings/footprints";
 import type { Facts } from "../live/facts";
 import type { NetworkPlugin } from "../live/network-plugin";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 export function checkNetworkPlugin(
   { networkPlugin, nodes, claims }: Pick<Facts, "networkPlugin" | "nodes" | "claims">,

@@ -1,7 +1,7 @@
 import { shippedRelease } from "../../releases/versions";
 import type { Spec } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 /**
  * The settings that a new production cloud must state. Their defaults are unsafe, and remain only because another default

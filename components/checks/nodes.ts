@@ -6,7 +6,7 @@ import type { ServiceName, Settings } from "../../settings/schema";
 import type { Facts } from "../live/facts";
 import { networkNodes } from "../openstack/neutron/settings";
 import { computeLabels } from "../openstack/nova/settings";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 import { tolerateRemedy } from "./control-plane";
 
 /** Labels of the nodes that a service runs on, and what these nodes do. */

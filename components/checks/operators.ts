@@ -1,7 +1,7 @@
 import type { Kubectl } from "../../lib/kube/client";
 import type { Spec } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
-import { defineCheck, type Finding, warning } from "./check";
+import { defineCheck, type Finding, warning } from "../live/check";
 
 const operators = [
   { setting: "mariadbOperator", resource: "mariadbs.k8s.mariadb.com" },

@@ -1,7 +1,7 @@
 import { namespace } from "../../lib/kube/client";
 import { firstNames, isOurs, type KubeObject } from "../../lib/kube/objects";
 import { isApi } from "../live/migrations";
-import { defineCheck } from "./check";
+import { defineCheck } from "../live/check";
 
 /** helm-toolkit's kubernetes_metadata_labels gives every workload of openstack-helm this label, and Genestack uses those charts. */
 const isOfOpenstackHelm = (workload: KubeObject): boolean =>

@@ -1,5 +1,5 @@
 import type { Spec } from "../../settings/footprints";
-import { defineCheck, warning } from "./check";
+import { defineCheck, warning } from "../live/check";
 
 export const plainText = defineCheck({
   id: "plain-text",

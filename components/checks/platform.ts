@@ -4,7 +4,7 @@ import type { Spec } from "../../settings/footprints";
 import { roles, tolerationsOf } from "../../settings/placement";
 import type { Settings } from "../../settings/schema";
 import type { Facts } from "../live/facts";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 const supported = "linux/amd64";
 

@@ -6,7 +6,7 @@ import type { Settings } from "../../settings/schema";
 import type { Facts } from "../live/facts";
 import { releaseOfJob } from "../live/migrations";
 import { readersOf } from "../live/secret-references";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 /** A setting of the shipped stack files that differs from what the cloud runs. */
 interface Change {

@@ -1,5 +1,5 @@
 import { messageOf } from "../../lib/error";
-import type { Finding } from "./check";
+import type { Finding } from "../live/check";
 
 /** A user of one registry. */
 export interface Login {

@@ -8,7 +8,7 @@ import type { Spec } from "../../settings/footprints";
 import type { ServiceName, Settings } from "../../settings/schema";
 import { imageOf } from "../service/cloud-spec";
 import { mergeConfiguration } from "../service/configuration";
-import { defineCheck, type Finding, warning } from "./check";
+import { defineCheck, type Finding, warning } from "../live/check";
 
 export function supportWarnings(settings: Settings, today: Date): Finding[] {
   const releases = new Set(settings.services.map((service) => releaseOf(settings, service)));
@@ -49,8 +49,7 @@ function advisoryWarnings(settings: Settings): Finding[] {
     return ids.length > 0 ? [`${service}: ${ids.join(", ")}`] : [];
   });
   if (lines.length === 0) return [];
-  const remedy =
-    "upgrade, or remove the setting that exposes one; see docs/develop/advisories.md";
+  const remedy = "upgrade, or remove the setting that exposes one; see docs/develop/advisories.md";
   return [warning(["these security advisories are open", ...lines].join("\n  "), remedy)];
 }
 

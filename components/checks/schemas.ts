@@ -4,7 +4,7 @@ import { skippedRelease } from "../../releases/upgrades";
 import type { Spec } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
 import type { Migration } from "../live/migrations";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 import { checkPulledSettings } from "./pulled-settings";
 
 /** Tables do not go back, and an older release's migration would fail again and again. */

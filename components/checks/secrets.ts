@@ -7,7 +7,7 @@ import { type SecretReference, secretReferences } from "../live/secret-reference
 import type { SecretKeys, Secrets } from "../live/secrets";
 import type { ServiceDefinition } from "../service/definition";
 import type { SecretNeed } from "../service/needs";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 type Problem = Omit<Finding, "blocks">;
 

@@ -5,7 +5,7 @@ import type { Spec } from "../../settings/footprints";
 import { installsGateway } from "../../settings/gateway";
 import type { Settings } from "../../settings/schema";
 import { gatewayApi, type SiteGateway } from "../live/gateway";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 import { rejectionOf } from "./gateway-routes";
 
 export const usesSiteGateway = ({ gateway }: Settings): boolean =>

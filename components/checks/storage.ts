@@ -4,7 +4,7 @@ import { installedServices } from "../../settings/services";
 import type { FixedVolumes } from "../infrastructure/changes";
 import type { Facts } from "../live/facts";
 import type { ServiceDefinition } from "../service/definition";
-import { defineCheck, type Finding } from "./check";
+import { defineCheck, type Finding } from "../live/check";
 
 /** What volumes need: a StorageClass, one that can be shared by pods on several nodes, and room to grow. */
 export function checkStorage(cluster: Pick<Facts, "storageClasses" | "claims">, chosen: Spec): Finding[] {

@@ -136,7 +136,7 @@ export function liveCloud(once: Kubectl): Live {
       (await allDaemonSets()).filter(({ metadata }) => metadata.namespace === namespace),
     servers: lazy(() => readServers(kubectl)),
     jobs: lazy(() => list(kubectl, "jobs", ours)),
-    cronJobs: lazy(() => list(kubectl, "cronjobs", ours)),
+    cronJobs: lazy(() => list(kubectl, "cronjobs", ours, "--show-managed-fields")),
     roles: lazy(() => list(kubectl, "roles", ours)),
     images: lazy(() => readImages(kubectl)),
     ovnReplicas: lazy(() => readOvnReplicas(kubectl)),

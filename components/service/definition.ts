@@ -4,7 +4,7 @@ import type { FileFacts } from "../../releases/catalogue/model";
 import type { PublishedBuilds } from "../../releases/publishers";
 import type { Forks } from "../../releases/services";
 import type { Component } from "../../releases/versions";
-import type { Check } from "../checks/check";
+import type { Check } from "../live/check";
 import type { ServiceBackends } from "./backend-facts";
 import type { CloudSpec } from "./cloud-spec";
 import type { LastingEffect } from "./lasting";

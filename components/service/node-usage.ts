@@ -2,7 +2,7 @@ import { messageOf } from "../../lib/error";
 import type { Kubectl } from "../../lib/kube/client";
 import { componentOf, firstNames, type KubeObject, referenceTo, serviceOf } from "../../lib/kube/objects";
 import { canRunOn } from "../../lib/kube/scheduling";
-import { type Check, defineCheck, type Finding, warning } from "../checks/check";
+import { type Check, defineCheck, type Finding, warning } from "../live/check";
 import { ABANDON } from "./backend-facts";
 import { queryIn } from "./query";
 

@@ -9,7 +9,7 @@ import {
   textOfFinding,
   textOfFindings,
   textOfNotRun,
-} from "../checks/run";
+} from "../live/run-checks";
 
 /**
  * Refuses an update with all reasons at once, and warns of what the cloud will lack.

@@ -5,7 +5,7 @@ import type { KubeObject } from "../../lib/kube/objects";
 import type { Spec } from "../../settings/footprints";
 import { failUpdate } from "../chart/fail-update";
 import { awaitRollouts } from "../chart/rollout";
-import type { Sources } from "../checks/run";
+import type { Sources } from "../live/run-checks";
 import { fixedVolumes } from "../checks/storage";
 import { bindCluster, type Target } from "../cluster/bind";
 import { awaitDependencies } from "../cluster/dependencies";
@@ -14,6 +14,7 @@ import { guardDatabasePasswords } from "../infrastructure/password-guard";
 import { type Facts, type Live, liveCloud } from "../live/facts";
 import { checkUpdate } from "./check";
 import { lockForUpdate } from "./lock";
+import { revertManualChanges } from "./manual-changes";
 import { awaitRunningJobs } from "./running-jobs";
 import { type Handover, handOverNodes, resumeAgents } from "./superseded-agents";
 import { rerunSupersededJobs } from "./superseded-jobs";
@@ -36,7 +37,7 @@ export interface Update {
   mayHaveData: Promise<boolean>;
   /** They refuse what the final inputs cannot do, and wait for rollouts. */
   guards: pulumi.ResourceTransformation[];
-  /** They make up for an earlier update that failed or was killed. */
+  /** They make up for an earlier update that failed or was killed, and for changes by hand. */
   recoveries: pulumi.ResourceTransformation[];
   /** The cloud calls it once it has declared its components, with the objects of its services. */
   setRendered: (objects: Promise<KubeObject[]>) => void;
@@ -56,6 +57,7 @@ export function beginUpdate(name: string, spec: Spec, opts: pulumi.ComponentReso
     recorded: bound?.recorded ?? [],
     live: found ? [...found.workloads, ...found.daemonSets, ...found.servers] : [],
   }));
+  const flags = async (): Promise<string[]> => (await target).flags ?? [];
   const liveObjects = async (): Promise<KubeObject[]> => (await objects).live;
   return {
     provider,
@@ -67,13 +69,14 @@ export function beginUpdate(name: string, spec: Spec, opts: pulumi.ComponentReso
         () => before.then((found) => (found ? fixedVolumes(found) : {})),
         async (object) => unrecordedVersion(object, await objects),
       ),
-      awaitRollouts(async () => (await target).flags ?? [], liveObjects),
+      awaitRollouts(flags, liveObjects),
       guardDatabasePasswords(liveObjects),
       handOverNodes(before),
     ],
     recoveries: [
       rerunSupersededJobs(before.then((found) => found?.jobs ?? [])),
       reapplyUnrecordedChanges(objects),
+      revertManualChanges(flags),
     ],
     setRendered: (objects) => rendering.resolve({ objects }),
   };

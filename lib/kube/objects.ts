@@ -1,4 +1,5 @@
 import type { apps, batch, coordination, core } from "@pulumi/kubernetes/types/output";
+import { isPulumi, managersOf } from "./managed-fields";
 
 export interface ObjectMetadata {
   name: string;
@@ -99,10 +100,9 @@ export function blockerOf({ status }: Pod): { reason: string; message?: string }
 }
 
 /** When Pulumi last changed the object. Autoscalers, operators and kubectl raise its generation too, but as other field managers. */
-export function lastApplied({ metadata }: KubeObject): string | undefined {
-  const entries: { manager: string; time: string }[] = metadata.managedFields ?? [];
-  const own = entries.filter(({ manager }) => manager.startsWith("pulumi-kubernetes"));
-  return own
+export function lastApplied(object: KubeObject): string | undefined {
+  return managersOf(object)
+    .filter(isPulumi)
     .map(({ time }) => time)
     .sort()
     .at(-1);

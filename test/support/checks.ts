@@ -1,5 +1,5 @@
 import { allChecks } from "../../components/checks";
-import { runChecks } from "../../components/checks/run";
+import { runChecks } from "../../components/live/run-checks";
 
 /** The findings of some checks on these inputs. A check whose inputs are missing does not run. */
 export async function findingsOf(checks, inputs: object, spec?) {

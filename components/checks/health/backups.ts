@@ -1,5 +1,5 @@
 import type { CronJob } from "../../../lib/kube/objects";
-import { defineCheck, type Finding, warning } from "../check";
+import { defineCheck, type Finding, warning } from "../../live/check";
 
 const hour = 3600_000;
 

@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import { readersOf } from "../../live/secret-references";
-import { defineCheck, type Finding, warning } from "../check";
+import { defineCheck, type Finding, warning } from "../../live/check";
 
 const fortnight = 14 * 86_400_000;
 

@@ -4,7 +4,7 @@ import type { Spec } from "../../../settings/footprints";
 import { services } from "../../../settings/services";
 import { rootSql } from "../../live/sql";
 import type { ServiceDefinition } from "../../service/definition";
-import { defineCheck, type Finding } from "../check";
+import { defineCheck, type Finding } from "../../live/check";
 
 export const heartbeats = defineCheck({
   id: "heartbeats",

@@ -1,9 +1,10 @@
 import { unfinishedRestore } from "../backups";
-import type { Check } from "../check";
+import type { Check } from "../../live/check";
 import { nodesReady } from "../lost-nodes";
 import { recentBackup } from "./backups";
 import { validCertificates } from "./certificates";
 import { heartbeats } from "./heartbeats";
+import { noManualChanges } from "./manual-changes";
 import { volumeSpace } from "./volumes";
 import { quorum, workloadsReady } from "./workloads";
 
@@ -18,4 +19,5 @@ export const healthChecks: Check[] = [
   unfinishedRestore,
   validCertificates,
   volumeSpace,
+  noManualChanges,
 ];

@@ -1,6 +1,6 @@
 import { namespace, readJson } from "../../../lib/kube/client";
 import { isReady } from "../../../lib/kube/objects";
-import { defineCheck, warning } from "../check";
+import { defineCheck, warning } from "../../live/check";
 
 /** The part of a kubelet's /stats/summary that describes volumes. */
 interface Summary {

@@ -1,7 +1,8 @@
 import { list } from "../../../lib/kube/client";
+import { isPulumi, managersOf } from "../../../lib/kube/managed-fields";
 import { blockerOf, isReady, type KubeObject, type Pod, referenceTo } from "../../../lib/kube/objects";
 import { hasSelectedLabels } from "../../../lib/kube/scheduling";
-import { defineCheck, type Finding } from "../check";
+import { defineCheck, type Finding } from "../../live/check";
 
 export const workloadsReady = defineCheck({
   id: "workloads",
@@ -28,18 +29,16 @@ function replicasOf({ kind, spec, status = {} }: KubeObject): { ready: number; w
 }
 
 /** `kubectl scale` takes the field from Pulumi. */
-function isStoppedByHand({ spec, metadata }: KubeObject): boolean {
-  const entries: { manager: string; fieldsV1?: Record<string, object> }[] = metadata.managedFields ?? [];
-  const isDeclared = entries.some(
-    ({ manager, fieldsV1 }) =>
-      manager.startsWith("pulumi-kubernetes") && "f:replicas" in (fieldsV1?.["f:spec"] ?? {}),
-  );
-  return spec.replicas === 0 && !isDeclared;
+function isStoppedByHand(workload: KubeObject): boolean {
+  const isDeclared = managersOf(workload)
+    .filter(isPulumi)
+    .some(({ fieldsV1 }) => fieldsV1?.["f:spec"]?.["f:replicas"]);
+  return workload.spec.replicas === 0 && !isDeclared;
 }
 
 const stopped = (workload: KubeObject): Finding => ({
   what: `${referenceTo(workload)} was scaled to 0 outside the stack`,
-  remedy: `kubectl scale -n ${workload.metadata.namespace} ${referenceTo(workload)} --replicas=1, and then run \`pulumi up --refresh\``,
+  remedy: "run `pulumi up --refresh`",
   blocks: "every update",
 });
 

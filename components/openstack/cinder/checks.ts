@@ -1,7 +1,7 @@
 import { list } from "../../../lib/kube/client";
 import { firstNames } from "../../../lib/kube/objects";
 import { hasLabels } from "../../../lib/kube/scheduling";
-import { type Check, defineCheck, type Finding } from "../../checks/check";
+import { type Check, defineCheck, type Finding } from "../../live/check";
 import type { Facts } from "../../live/facts";
 import { defineNodeCheck, deselected, refusal, type Update, usageIn } from "../../service/node-usage";
 import { lvmBackendOf, volumesByBackend } from "./backend-facts";

@@ -1,4 +1,4 @@
-import { type Check, defineCheck, type Finding } from "../../checks/check";
+import { type Check, defineCheck, type Finding } from "../../live/check";
 import type { OvnReplica } from "../../live/cloud";
 import {
   defineNodeCheck,

@@ -1,5 +1,5 @@
 import { hasLabels } from "../../../lib/kube/scheduling";
-import { type Check, defineCheck, type Finding } from "../../checks/check";
+import { type Check, defineCheck, type Finding } from "../../live/check";
 import type { Facts } from "../../live/facts";
 import { defineNodeCheck, deselected, refusal, type Update, usageIn } from "../../service/node-usage";
 import { fileBackends } from "../cinder/backends";

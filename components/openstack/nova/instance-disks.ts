@@ -1,7 +1,7 @@
 import { messageOf } from "../../../lib/error";
 import type { Kubectl } from "../../../lib/kube/client";
 import type { KubeObject } from "../../../lib/kube/objects";
-import type { Finding } from "../../checks/check";
+import type { Finding } from "../../live/check";
 import { poolFor } from "../../service/ceph-settings";
 import { queryIn } from "../../service/query";
 import { poolVariable } from "./ceph";

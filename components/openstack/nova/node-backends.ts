@@ -2,7 +2,7 @@ import { basename } from "node:path";
 import { list } from "../../../lib/kube/client";
 import type { KubeObject } from "../../../lib/kube/objects";
 import { canRunOn } from "../../../lib/kube/scheduling";
-import type { Finding } from "../../checks/check";
+import type { Finding } from "../../live/check";
 import { groupsIn, mountedFiles } from "../../service/backend-facts";
 import { isAbandoned, refusal, type Update, usageIn } from "../../service/node-usage";
 import { poolVariable } from "./ceph";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { KubeObject } from "../../../components/chart";
 import { checksFor } from "../../../components/checks";
-import type { Finding } from "../../../components/checks/check";
+import type { Finding } from "../../../components/live/check";
 import { fixedVolumes } from "../../../components/checks/storage";
 import { pendingCertificates } from "../../../components/live/cert-manager";
 import type { Facts } from "../../../components/live/facts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { after, before, beforeEach, test } from "node:test";
-import type { Finding } from "../../../components/checks/check";
+import type { Finding } from "../../../components/live/check";
 import { imageFindings } from "../../../components/checks/images";
 import { askRegistry } from "../../../components/checks/registry";
 import { imagesOf } from "../../../settings/images";

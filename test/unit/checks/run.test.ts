@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { allChecks, checksFor } from "../../../components/checks";
-import { warning } from "../../../components/checks/check";
+import { warning } from "../../../components/live/check";
 import { healthChecks } from "../../../components/checks/health";
 import { otherOpenstack } from "../../../components/checks/other-openstack";
-import { runChecks, textOfNotRun } from "../../../components/checks/run";
+import { runChecks, textOfNotRun } from "../../../components/live/run-checks";
 import { liveCloud } from "../../../components/live/facts";
 import { errorOf } from "../../../lib/kube/error";
 import { cloudSettings } from "../../../settings/read";

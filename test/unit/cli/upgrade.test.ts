@@ -17,7 +17,7 @@ const workloads = (readyReplicas: number) => ({
   items: ["nova", "keystone"].map((name) => ({
     kind: "Deployment",
     metadata: { name: `${name}-api`, labels: { "app.kubernetes.io/name": name } },
-    spec: { replicas: 2, template: { spec: { containers: [] } } },
+    spec: { replicas: 2, selector: { matchLabels: { name } }, template: { spec: { containers: [] } } },
     status: { readyReplicas },
   })),
 });

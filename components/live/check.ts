@@ -1,5 +1,5 @@
 import type { KubeObject } from "../../lib/kube/objects";
-import type { Facts } from "../live/facts";
+import type { Facts } from "./facts";
 
 export interface Finding {
   what: string;
