@@ -1,16 +1,10 @@
-import * as pulumi from "@pulumi/pulumi";
 import { Cloud } from "./components/cloud";
 import { installStructDecoder } from "./lib/struct-decoder";
-import { overlaid, overlayOf } from "./settings/overlay";
-import { readSettings } from "./settings/read";
+import { stackSettings } from "./settings/stack";
 
 installStructDecoder();
 
-const overlay = overlayOf(pulumi.getStack());
-if (overlay) pulumi.log.info(`applying the overlay ${overlay} to the stack's settings`);
-// The SDK's types leave it out.
-const { isConfigSecret } = pulumi.runtime as unknown as { isConfigSecret: (key: string) => boolean };
-const settings = readSettings(overlaid(pulumi.runtime.allConfig(), overlay), isConfigSecret);
+const settings = stackSettings();
 const cloud = new Cloud("cloud", { settings });
 
 /** Public URL of each service. */

@@ -19,16 +19,20 @@ export async function history(options: StackOption & JsonOption & { last?: strin
 const maximumSettings = 20;
 
 export function textOf(update: Update): string {
-  const { number, kind, start, result, commit, dirty, author, objects, releases, settings } = update;
+  const { number, kind, start, result, commit, dirty, author, user, rotated, objects, releases, settings } =
+    update;
   const what =
-    commit && `commit ${commit.slice(0, 10)}${dirty ? ", with uncommitted changes" : ""}, by ${author}`;
+    commit &&
+    `commit ${commit.slice(0, 10)}${dirty ? ", with uncommitted changes" : ""}, written by ${author}`;
   const counts = Object.entries(objects).map(
     ([action, count]) => `${count} ${action.replace(/^(create|update|replace|delete)$/, "$1d")}`,
   );
   const changed = Object.entries(settings);
   return [
     `${number}  ${minuteOf(start)}  ${kind === "update" ? "" : `${kind} `}${result}`,
+    ...(user ? [`run by ${user}`] : []),
     ...(what ? [what] : []),
+    ...(rotated.length > 0 ? [`rotated passwords: ${rotated.join(", ")}`] : []),
     ...(counts.length > 0 ? [`objects: ${counts.join(", ")}`] : ["no object changed"]),
     ...linesOf("release of ", releases),
     ...(changed.length > maximumSettings

@@ -1,8 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { UserError } from "../lib/error";
 import { didYouMean } from "../lib/nearest";
 import { project } from "../lib/paths";
 import { attempt } from "../lib/run";
+import { readTextFile } from "../settings/text-file";
 import { UsageError } from "./command";
 
 /** The Pulumi project: the checkout, unless the current folder is another copy of it or this runs from a package. */
@@ -23,6 +25,15 @@ export function stackFile(stack: string): string {
   const others = stacks.length > 0 ? `one of ${stacks.join(", ")}, or ` : "";
   throw new UsageError(`stack "${name}" has no stack file${didYouMean(name, stacks)}`, {
     remedy: `${others}write Pulumi.${name}.yaml`,
+  });
+}
+
+/** @param file the stack's file, or a draft of it */
+export function refuseWithoutSettings(stack: string, file: string): void {
+  if (readTextFile(file).text.includes("genestack:")) return;
+  throw new UserError(`Pulumi.${shortName(stack)}.yaml has no settings`, {
+    why: "this command cannot read or change settings that a program passes to cloudSettings",
+    remedy: "put them into the file, and read them with stackSettings; see docs/develop/own-program.md",
   });
 }
 

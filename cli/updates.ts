@@ -1,4 +1,6 @@
+import { type Journal, readJournal } from "../components/live/journal";
 import { UserError } from "../lib/error";
+import { kubectl } from "../lib/kube/client";
 import { attempt, run } from "../lib/run";
 import { versions } from "../releases/versions";
 
@@ -23,6 +25,9 @@ export interface Update {
   /** `update`, `refresh`, `destroy` and others. */
   kind: string;
   start: string;
+  /** Who ran it, and the passwords that it rotated, if the cluster has a record of them. */
+  user?: string;
+  rotated: string[];
   result: string;
   /** What was deployed, and who wrote it; undefined outside of a git repository. */
   commit?: string;
@@ -39,8 +44,24 @@ export interface Update {
 
 /** The updates of a stack, the newest first, as the Pulumi program of a folder knows them. */
 export async function readUpdates(stack: string, folder: string): Promise<Update[]> {
-  const records = await readRecords(stack, folder);
-  return updatesOf(records, await releasesAt(records, folder));
+  const [records, journal] = await Promise.all([readRecords(stack, folder), journalIfReadable()]);
+  return updatesOf(records, await releasesAt(records, folder), journal);
+}
+
+/** The history needs no cluster. */
+const journalIfReadable = (): Promise<Journal | undefined> => readJournal(kubectl, 5).catch(() => undefined);
+
+function detailsOf(
+  { startTime, endTime = startTime }: PulumiUpdate,
+  journal: Journal,
+): Pick<Update, "user" | "rotated"> {
+  // The history has whole seconds.
+  const [start, end] = [Date.parse(startTime), Date.parse(endTime) + 1000];
+  const entries = journal.filter(({ time }) => time >= start && time < end);
+  return {
+    user: entries.find(({ user }) => user)?.user,
+    rotated: entries.flatMap(({ rotated }) => rotated ?? []).sort(),
+  };
 }
 
 /** The same as Pulumi has them. */
@@ -74,13 +95,14 @@ async function defaultReleases(commit: string, folder: string): Promise<Record<s
 }
 
 /** @param records the newest first, as Pulumi gives them */
-export function updatesOf(records: PulumiUpdate[], defaults: ReleasesOf): Update[] {
+export function updatesOf(records: PulumiUpdate[], defaults: ReleasesOf, journal: Journal = []): Update[] {
   const all = records.map((record, index): Omit<Update, "releases" | "settings"> & Known => {
     const { kind, startTime, result, environment, resourceChanges = {} } = record;
     const objects = Object.entries(resourceChanges).filter(([action]) => action !== "same");
     const [commit, settings] = [environment["git.head"], settingsOf(record)];
     return {
       ...{ number: numberOf(records, index), kind, start: startTime, result },
+      ...detailsOf(record, journal),
       objects: Object.fromEntries(objects),
       ...{ commit, author: environment["git.author"], dirty: environment["git.dirty"] === "true" },
       known: { settings, releases: releasesIn(record, defaults) },

@@ -20,7 +20,7 @@ import { warnOfBrokenRules } from "./production-rules";
 import { beginUpdate } from "./update";
 
 export interface CloudArgs {
-  /** Those of a stack file, or `cloudSettings` of a program's own. */
+  /** From `stackSettings` or `cloudSettings`. */
   settings: Settings;
   /** Sizes and counts. Default: those that the settings name. */
   footprint?: Footprint;
@@ -60,6 +60,7 @@ export class Cloud extends pulumi.ComponentResource {
           placePods(settings),
           ...(settings.footprint === "base" ? [warnOfBrokenRules] : []),
           ...update.recoveries,
+          update.journal,
         ],
       },
     );

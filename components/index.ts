@@ -2,6 +2,7 @@
 
 export { images, type Images } from "../releases/images";
 export { cloudSettings } from "../settings/read";
+export { stackSettings } from "../settings/stack";
 export type { SettingsInput } from "../settings/schema";
 export { HelmChart, type HelmChartArgs, type Patch } from "./chart";
 export { Cloud, type CloudArgs } from "./cloud";

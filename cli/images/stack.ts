@@ -5,10 +5,11 @@ import { versions } from "../../releases/versions";
 import { imagesOf } from "../../settings/images";
 import { overlaid, overlayOf } from "../../settings/overlay";
 import type { Settings } from "../../settings/schema";
-import { shortName, stackFile } from "../stack";
+import { refuseWithoutSettings, shortName, stackFile } from "../stack";
 
 /** The settings in a stack's file, or in a draft of it, except the encrypted ones. */
 export async function settingsOf(stack: string, file = stackFile(stack)): Promise<Settings> {
+  refuseWithoutSettings(stack, file);
   const config = overlaid(overlaid({}, file), overlayOf(shortName(stack)));
   const { readSettings } = await import("../../settings/read");
   // These two decide which images a service runs, whatever else it has encrypted.

@@ -7,7 +7,7 @@ import { Interrupted } from "../command";
 import { consequencesOf } from "../plan/consequences";
 import { differenceIn } from "../plan/preview";
 import { textOf } from "../plan/text";
-import { stackFolder } from "../stack";
+import { refuseWithoutSettings, stackFolder } from "../stack";
 import { deleteAbandonedWorkloads } from "./abandoned";
 import { ignoreHangup, interruptible } from "./interrupt";
 import type { UpdateOptions } from "./options";
@@ -38,6 +38,7 @@ const moveSetting = "genestack:moveToCluster";
 export const applyChange = (target: Target, change: Change, { yes, json }: UpdateOptions): Promise<boolean> =>
   interruptible(async (signal) => {
     const { file, moves } = target;
+    refuseWithoutSettings(target.stack, file);
     const pulumi = pulumiOn(target, await passphraseEnvironment(target, signal));
     const undo: (() => unknown)[] = [];
     try {

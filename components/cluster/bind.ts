@@ -19,6 +19,8 @@ export interface Target {
   previousNamespace?: string;
   /** The cloud's objects in the stack's state. */
   recorded?: KubeObject[];
+  /** Those of all resources in the state. */
+  urns?: string[];
 }
 
 /** A preview goes on without an answer, whereas an update of a deployed cloud is refused. */
@@ -66,7 +68,7 @@ async function findTarget(
     throw otherClusterError(pulumi.getStack(), deployed, live);
   const moves = moveTo === live.cluster && deployed.namespace !== live.namespace;
   const previousNamespace = moves ? deployed.namespace : undefined;
-  return { flags, isReachable: true, binding, previousNamespace, recorded };
+  return { flags, isReachable: true, binding, previousNamespace, recorded, urns: Object.keys(resources) };
 }
 
 const urnOf = (resource: pulumi.Resource): Promise<string> =>

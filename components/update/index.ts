@@ -13,6 +13,7 @@ import { refuseImpossibleChanges } from "../infrastructure/changes";
 import { guardDatabasePasswords } from "../infrastructure/password-guard";
 import { type Facts, type Live, liveCloud } from "../live/facts";
 import { checkUpdate } from "./check";
+import { keepJournal } from "./journal";
 import { lockForUpdate } from "./lock";
 import { revertManualChanges } from "./manual-changes";
 import { awaitRunningJobs } from "./running-jobs";
@@ -39,6 +40,7 @@ export interface Update {
   guards: pulumi.ResourceTransformation[];
   /** They make up for an earlier update that failed or was killed, and for changes by hand. */
   recoveries: pulumi.ResourceTransformation[];
+  journal: pulumi.ResourceTransformation;
   /** The cloud calls it once it has declared its components, with the objects of its services. */
   setRendered: (objects: Promise<KubeObject[]>) => void;
 }
@@ -78,6 +80,7 @@ export function beginUpdate(name: string, spec: Spec, opts: pulumi.ComponentReso
       reapplyUnrecordedChanges(objects),
       revertManualChanges(flags),
     ],
+    journal: keepJournal(target),
     setRendered: (objects) => rendering.resolve({ objects }),
   };
 }

@@ -12,10 +12,11 @@ type Environment = Record<string, string>;
 const pulumi = (env: Environment, ...args: string[]): Promise<string> =>
   run("pulumi", [...args, "--stack=aio", "--non-interactive"], { cwd: project, env });
 
-/** A preview and two option changes on the running `aio`, each against a baseline in the same run. */
+/** The status, a preview and two option changes on the running `aio`, each against a baseline in the same run. */
 export async function measureUpdates(figures: Figures, env: Environment): Promise<void> {
   // Only the second update makes services depend on the backup Jobs, which costs a checkpoint for each.
   await pulumi({ ...env, PULUMI_SKIP_CHECKPOINTS: "true" }, "up", "--yes", "--skip-preview");
+  await measureStatus(figures, env);
   await measurePreview(figures, env);
   // Cumulative, so that each update changes one option.
   const options: Record<string, number> = {};
@@ -26,6 +27,13 @@ export async function measureUpdates(figures: Figures, env: Environment): Promis
     options[option] = value;
     figures.push([`option of ${readers} / kubectl restart`, await measureOption(options, env)]);
   }
+}
+
+async function measureStatus(figures: Figures, env: Environment): Promise<void> {
+  const listing = ["get", "pods,deployments,statefulsets,daemonsets,jobs", "--all-namespaces"];
+  const own = await millisecondsOf(() => run(join(project, "cli", "genestack"), ["status"], { env }));
+  const baseline = await millisecondsOf(() => run("kubectl", listing, { env }));
+  figures.push(["genestack status / kubectl get of all workloads", ratio(own, baseline)]);
 }
 
 async function measurePreview(figures: Figures, env: Environment): Promise<void> {

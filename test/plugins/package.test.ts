@@ -28,6 +28,7 @@ test("A program of one's own previews a cloud, without a cluster", async () => {
   const [, program] = /```ts\n(import \{ Cloud[^]*?)```/.exec(page)!;
   writeFileSync(join(folder, "index.ts"), program!);
   writeFileSync(join(folder, "Pulumi.yaml"), "name: own\nruntime: nodejs\n");
+  writeFileSync(join(folder, "Pulumi.own.yaml"), blockWith("docs/develop/own-program.md", "config:"));
   await execute("pulumi", "stack", "init", "own");
   const preview = JSON.parse(await execute("pulumi", "preview", "--json")) as {
     steps: { op: string; urn: string }[];
@@ -66,4 +67,21 @@ test("It has the image definitions, and not the local cluster", async () => {
 
 test("The command genestack comes with it", async () => {
   assert.match(await execute("npx", "genestack", "config", "explain", "nova.conf"), /^nova\.conf/);
+});
+
+test("Commands read the settings of such a program", async () => {
+  assert.match(await execute("npx", "genestack", "images", "list", "--stack=own"), /barbican/);
+  assert.match(await execute("npx", "genestack", "upgrade", "2026.1", "--stack=own"), /^All services have/);
+});
+
+test("Settings in the program still work, and a command that cannot read them says so", async () => {
+  const program = `import { Cloud, cloudSettings } from "genestack";
+    new Cloud("cloud", { settings: cloudSettings({ footprint: "aio", domain: "192.0.2.1", services: ["keystone"] }) });`;
+  writeFileSync(join(folder, "index.ts"), program);
+  await execute("pulumi", "stack", "init", "computed");
+  assert.match(await execute("pulumi", "preview"), /keystone/);
+  await assert.rejects(
+    execute("npx", "genestack", "upgrade", "2026.1", "--stack=computed"),
+    /Pulumi\.computed\.yaml has no settings[^]*stackSettings/,
+  );
 });

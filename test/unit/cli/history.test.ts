@@ -51,7 +51,7 @@ test("an update says what differs from the one before: releases, settings, objec
   assert.equal(
     textOf(second!),
     `2  2026-12-22 06:30 UTC  succeeded
-   commit c0ffee, with uncommitted changes, by Jo
+   commit c0ffee, with uncommitted changes, written by Jo
    objects: 2 updated, 1 replaced
    release of nova: 2024.1 -> 2025.1
    genestack:imageRegistryLogin: none -> [secret]
