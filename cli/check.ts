@@ -11,6 +11,7 @@ import { kubectl } from "../lib/kube/client";
 import { specOf } from "../settings/footprints";
 import { checkTogether } from "../settings/together";
 import { cephAccess } from "./check-ceph";
+import { checksOfPreview } from "./check-preview";
 import type { JsonOption, StackOption } from "./command";
 import { settingsOf } from "./images/stack";
 import { paint, printJson, withProgress } from "./output";
@@ -20,11 +21,15 @@ export async function check(options: StackOption & JsonOption): Promise<number> 
   const stack = await chooseStack(options.stack);
   const spec = specOf(await settingsOf(stack));
   checkTogether(spec.settings, spec.footprint);
-  const checks = [...checksFor(spec.settings), cephAccess];
-  const report = await withProgress("Checking the cluster", async () => {
+  const report = await withProgress("Checking the cluster", async (): Promise<Report> => {
     // One error for a cluster that does not answer, instead of one for each check.
     await kubectl(["get", "--raw=/version"], { timeout: 10 });
-    return runChecks(checks, { ...liveCloud(kubectl), stack: () => stack }, spec);
+    const ofPreview = await checksOfPreview(stack);
+    const checks = [...(ofPreview ? [] : checksFor(spec.settings)), cephAccess];
+    const own = await runChecks(checks, { ...liveCloud(kubectl), stack: () => stack }, spec);
+    const all = <List extends keyof Report>(list: List) =>
+      [...(ofPreview?.[list] ?? []), ...own[list]] as Report[List];
+    return { findings: all("findings"), advice: all("advice"), notRun: all("notRun") };
   });
   if (options.json) printJson({ stack, ...report });
   else print(stack, report);

@@ -20,6 +20,9 @@ export interface Report {
   notRun: NotRun[];
 }
 
+/** `genestack check` names a file in it. A preview writes its Report there, and stops. */
+export const reportVariable = "GENESTACK_CHECK_REPORT";
+
 const programInputs: readonly Input[] = ["rendered", "isTransformed", "recorded"];
 
 /** Runs all checks at once. The report has their order. */

@@ -1,9 +1,11 @@
+import { writeFileSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import { UserError } from "../../lib/error";
 import type { Spec } from "../../settings/footprints";
 import { checksFor } from "../checks";
 import {
   type NotRun,
+  reportVariable,
   runChecks,
   type Sources,
   textOfFinding,
@@ -17,7 +19,13 @@ import {
  * @param isPrepared false while resources that the cloud depends on may not exist yet
  */
 export async function checkUpdate(spec: Spec, sources: Sources, isPrepared: boolean): Promise<void> {
-  const { findings, advice, notRun } = await runChecks(checksFor(spec.settings), sources, spec);
+  const report = await runChecks(checksFor(spec.settings), sources, spec);
+  const reportFile = process.env[reportVariable];
+  if (reportFile) {
+    writeFileSync(reportFile, JSON.stringify(report));
+    throw new UserError(`${reportVariable} is set, so only the checks were run`);
+  }
+  const { findings, advice, notRun } = report;
   for (const finding of advice) void pulumi.log.warn(textOfFinding(finding));
   reportNotRun(notRun);
   const claims = await Promise.resolve(sources.claims?.()).catch(() => undefined);

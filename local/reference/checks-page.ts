@@ -9,7 +9,8 @@ export const checksPage = (): string =>
     "A finding begins with the ID of its check, in brackets. If it is wrong for your cluster, list that ID in `genestack:skipChecks`. " +
       "A check that guards data cannot be skipped.",
     "## Before an update",
-    "Previews, updates and `genestack check` run these, and name those that they could not run.",
+    "Previews, updates and `genestack check` run these, and name those that they could not run. " +
+      "Those that need the rendered objects run only once the stack exists, and its passphrase is set.",
     markdownTable(
       ["ID", "What holds if it passes", "Guards data"],
       allChecks.map(({ id, ensures, guardsData }) => [`\`${id}\``, ensures, guardsData ? "yes" : ""]),
