@@ -21,7 +21,7 @@ export function revertManualChanges(flags: () => Promise<string[]>): pulumi.Reso
     delayDependents(resource, async () => {
       const outputs = resource as KubernetesResource;
       const [metadata, spec] = await Promise.all([valueOf(outputs.metadata), valueOf(outputs.spec)]);
-      const recorded = { ...props, metadata, spec } as KubeObject;
+      const recorded: KubeObject = { apiVersion: props.apiVersion, kind: props.kind, metadata, spec };
       // An update with --target has no outputs of what it did not create.
       if (!spec || (spec.replicas !== 0 && !managersOf(recorded).some(isManual))) return;
       const declared = { spec: await valueOf(pulumi.output(props.spec)) };
