@@ -102,8 +102,10 @@ export const cloudFaults: Record<string, Fault> = {
 
   async VolumeFillingUp() {
     const disk = volumesOf(clusterNodes().at(-1)!);
-    const { blocks, bavail, bsize } = statfsSync(disk);
-    await run("fallocate", [`--length=${Math.floor(bavail - 0.12 * blocks) * bsize}`, join(disk, "filler")]);
+    const { blocks, bfree, bavail, bsize } = statfsSync(disk);
+    // As for df, reserved blocks do not count.
+    const usable = blocks - bfree + bavail;
+    await run("fallocate", [`--length=${Math.floor(bavail - 0.12 * usable) * bsize}`, join(disk, "filler")]);
     return () => rmSync(join(disk, "filler"));
   },
 
