@@ -61,6 +61,8 @@ async function readLive(objects: KubeObject[]): Promise<Map<string, KubeObject>>
 function driftOf({ inputs, outputs }: Recorded, live: KubeObject | undefined): Drift | undefined {
   const object = `${outputs.kind} ${lastingName(outputs)}`;
   if (!live) return { object, isDeleted: true, fields: [] };
+  // The provider records their schemas with other keys, such as x_kubernetes_list_type.
+  if (live.kind === "CustomResourceDefinition") return undefined;
   // Unlike the inputs, the outputs have the API server's notation, such as 500m for half a core.
   const overwritten = managersOf(outputs)
     .filter(isPulumi)

@@ -38,6 +38,7 @@ export const scenarios = {
     "services/reconfigured.",
   ],
   use: [
+    "e2e/1-status.",
     "e2e/1-capacity.",
     "e2e/1-core.",
     "e2e/1-dashboards.",
