@@ -8,6 +8,8 @@ const withSessions = (script: string) =>
   pythonIn(
     "deployment/horizon-dashboard",
     `
+import django
+django.setup()
 from django.conf import settings
 from django.contrib.sessions.backends.cache import SessionStore
 def create():

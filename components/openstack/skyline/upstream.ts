@@ -26,5 +26,11 @@ export const upstream: Upstream = {
       upstream: "Each process may open 100 database connections (15 since 2025.2), without TLS",
       seenIn: "2026.1",
     },
+    {
+      script: "skyline.py",
+      upstream:
+        "It passes Glance's endpoint to openstacksdk under an ignored name, so the public one is called",
+      seenIn: "2026.1",
+    },
   ],
 };

@@ -307,7 +307,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-api-programs-acafc0db89c2
+                  name: skyline-api-programs-09bde55168f5
         - emptyDir: {}
           name: state
 ---
@@ -536,7 +536,7 @@ spec:
     kind: Deployment
     name: skyline-console
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-41c59967894b
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-09c893fe42d4
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -548,7 +548,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-db-sync-41c59967894b
+  name: skyline-db-sync-09c893fe42d4
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -736,7 +736,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-py-ccca3ccb8802
+                  name: skyline-py-200a9c1cc291
         - emptyDir: {}
           name: state
 ---
@@ -904,7 +904,7 @@ spec:
               - configMap:
                   name: skyline-register-programs-4056f9690b1b
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-acafc0db89c2
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-09bde55168f5
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1215,6 +1215,22 @@ data:
         return {"ssl": context}
 
 
+    def use_internal_glance() -> None:
+        """With openstacksdk, Skyline calls Glance's public endpoint, and its lists of instances fail where that is unreachable."""
+        from skyline_apiserver.client import utils
+
+        if not hasattr(utils, "openstack"):
+            return
+
+        def image_client(session: object, region: str, global_request_id: object = None) -> object:
+            interface = utils.CONF.openstack.interface_type
+            return utils.openstack.connection.Connection(
+                session=session, region_name=region, interface=interface, global_request_id=global_request_id
+            )
+
+        utils.image_client = image_client
+
+
     def migrate():
         import alembic.config
         from skyline_apiserver import db
@@ -1228,6 +1244,7 @@ data:
         migrate()
     else:
         limit_connections(int(os.environ["DATABASE_CONNECTIONS"]))
+        use_internal_glance()
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1237,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-api-programs-acafc0db89c2
+  name: skyline-api-programs-09bde55168f5
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-job-config
@@ -1417,7 +1434,7 @@ metadata:
   name: skyline-nginx-conf-de539fd1fe88
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-ccca3ccb8802
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-200a9c1cc291
 apiVersion: v1
 data:
   skyline.py: |
@@ -1481,6 +1498,22 @@ data:
         return {"ssl": context}
 
 
+    def use_internal_glance() -> None:
+        """With openstacksdk, Skyline calls Glance's public endpoint, and its lists of instances fail where that is unreachable."""
+        from skyline_apiserver.client import utils
+
+        if not hasattr(utils, "openstack"):
+            return
+
+        def image_client(session: object, region: str, global_request_id: object = None) -> object:
+            interface = utils.CONF.openstack.interface_type
+            return utils.openstack.connection.Connection(
+                session=session, region_name=region, interface=interface, global_request_id=global_request_id
+            )
+
+        utils.image_client = image_client
+
+
     def migrate():
         import alembic.config
         from skyline_apiserver import db
@@ -1494,6 +1527,7 @@ data:
         migrate()
     else:
         limit_connections(int(os.environ["DATABASE_CONNECTIONS"]))
+        use_internal_glance()
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1503,7 +1537,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-py-ccca3ccb8802
+  name: skyline-py-200a9c1cc291
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-4056f9690b1b

@@ -334,7 +334,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-api-programs-6bd1c109f231
+                  name: skyline-api-programs-7d59807c1867
         - emptyDir: {}
           name: state
 ---
@@ -709,7 +709,7 @@ spec:
     kind: Deployment
     name: skyline-console
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-efc4fe55f21f
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-92c936ccce51
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -721,7 +721,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-db-sync-efc4fe55f21f
+  name: skyline-db-sync-92c936ccce51
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -933,7 +933,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-py-ccca3ccb8802
+                  name: skyline-py-200a9c1cc291
         - emptyDir: {}
           name: state
 ---
@@ -1125,7 +1125,7 @@ spec:
               - configMap:
                   name: skyline-register-programs-4056f9690b1b
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-6bd1c109f231
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-7d59807c1867
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1466,6 +1466,22 @@ data:
         return {"ssl": context}
 
 
+    def use_internal_glance() -> None:
+        """With openstacksdk, Skyline calls Glance's public endpoint, and its lists of instances fail where that is unreachable."""
+        from skyline_apiserver.client import utils
+
+        if not hasattr(utils, "openstack"):
+            return
+
+        def image_client(session: object, region: str, global_request_id: object = None) -> object:
+            interface = utils.CONF.openstack.interface_type
+            return utils.openstack.connection.Connection(
+                session=session, region_name=region, interface=interface, global_request_id=global_request_id
+            )
+
+        utils.image_client = image_client
+
+
     def migrate():
         import alembic.config
         from skyline_apiserver import db
@@ -1479,6 +1495,7 @@ data:
         migrate()
     else:
         limit_connections(int(os.environ["DATABASE_CONNECTIONS"]))
+        use_internal_glance()
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1488,7 +1505,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-api-programs-6bd1c109f231
+  name: skyline-api-programs-7d59807c1867
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-console-programs-77ff22df6daf
@@ -1964,7 +1981,7 @@ metadata:
   name: skyline-nginx-conf-f5ed99bc6ede
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-ccca3ccb8802
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-200a9c1cc291
 apiVersion: v1
 data:
   skyline.py: |
@@ -2028,6 +2045,22 @@ data:
         return {"ssl": context}
 
 
+    def use_internal_glance() -> None:
+        """With openstacksdk, Skyline calls Glance's public endpoint, and its lists of instances fail where that is unreachable."""
+        from skyline_apiserver.client import utils
+
+        if not hasattr(utils, "openstack"):
+            return
+
+        def image_client(session: object, region: str, global_request_id: object = None) -> object:
+            interface = utils.CONF.openstack.interface_type
+            return utils.openstack.connection.Connection(
+                session=session, region_name=region, interface=interface, global_request_id=global_request_id
+            )
+
+        utils.image_client = image_client
+
+
     def migrate():
         import alembic.config
         from skyline_apiserver import db
@@ -2041,6 +2074,7 @@ data:
         migrate()
     else:
         limit_connections(int(os.environ["DATABASE_CONNECTIONS"]))
+        use_internal_glance()
 immutable: true
 kind: ConfigMap
 metadata:
@@ -2050,7 +2084,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-py-ccca3ccb8802
+  name: skyline-py-200a9c1cc291
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-4056f9690b1b

@@ -18,6 +18,8 @@ const files = {
   // JSON is YAML.
   "yaml.py": "import json\nsafe_load = json.load\nsafe_dump = json.dump\n",
   "skyline_apiserver/__init__.py": "",
+  "skyline_apiserver/client/__init__.py": "",
+  "skyline_apiserver/client/utils.py": "",
   "skyline_apiserver/db/__init__.py": "",
   "skyline_apiserver/db/base.py": "def Database(url, **options): return [url, options]\n",
 };

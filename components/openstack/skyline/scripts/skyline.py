@@ -58,6 +58,22 @@ def tls(url):
     return {"ssl": context}
 
 
+def use_internal_glance() -> None:
+    """With openstacksdk, Skyline calls Glance's public endpoint, and its lists of instances fail where that is unreachable."""
+    from skyline_apiserver.client import utils
+
+    if not hasattr(utils, "openstack"):
+        return
+
+    def image_client(session: object, region: str, global_request_id: object = None) -> object:
+        interface = utils.CONF.openstack.interface_type
+        return utils.openstack.connection.Connection(
+            session=session, region_name=region, interface=interface, global_request_id=global_request_id
+        )
+
+    utils.image_client = image_client
+
+
 def migrate():
     import alembic.config
     from skyline_apiserver import db
@@ -71,3 +87,4 @@ if __name__ == "__main__":
     migrate()
 else:
     limit_connections(int(os.environ["DATABASE_CONNECTIONS"]))
+    use_internal_glance()
