@@ -117,6 +117,11 @@ export const upstream: Upstream = {
       seenIn: "2026.1",
     },
     {
+      script: "cinder_nfs.py",
+      upstream: "The NFS driver records a new encrypted volume as raw, so it cannot be attached",
+      seenIn: "2026.1",
+    },
+    {
       script: "default_quotas.py",
       upstream: "Cinder copies its quota options into the database once, and then ignores them",
       seenIn: "2026.1",

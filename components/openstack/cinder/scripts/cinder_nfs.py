@@ -6,7 +6,7 @@ files before Nova has read them.
 """
 
 from cinder.context import RequestContext
-from cinder.objects import Snapshot
+from cinder.objects import Snapshot, Volume
 from cinder.volume.drivers import nfs
 
 
@@ -15,3 +15,11 @@ class NfsDriver(nfs.NfsDriver):
         snapshot.progress = "0%"
         snapshot.save()
         super()._nova_assisted_vol_snap_delete(context, snapshot, delete_info)
+
+    def _do_create_volume(self, volume: Volume) -> None:
+        """An encrypted volume is a qcow2 file. The driver records it as raw, and QEMU then finds no LUKS header."""
+        super()._do_create_volume(volume)
+        if volume.encryption_key_id is not None:
+            with volume.obj_as_admin():
+                volume.admin_metadata["format"] = "qcow2"
+                volume.save()
