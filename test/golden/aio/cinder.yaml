@@ -595,7 +595,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-backup-programs-9d91c5aa9dd4
+                  name: cinder-backup-programs-9019f3d25c47
         - emptyDir: {}
           name: state
         - name: volumes-files
@@ -1032,7 +1032,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-volume-files-programs-aeab53ee594d
+                  name: cinder-volume-files-programs-f7ee59738c51
         - emptyDir: {}
           name: state
         - name: volumes-files
@@ -3391,7 +3391,7 @@ metadata:
   name: cinder-api-programs-1e6f51a7e5f7
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-backup-programs-9d91c5aa9dd4
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-backup-programs-9019f3d25c47
 apiVersion: v1
 data:
   cinder_backup.py: |
@@ -3450,7 +3450,7 @@ data:
     """
 
     from cinder.context import RequestContext
-    from cinder.objects import Snapshot
+    from cinder.objects import Snapshot, Volume
     from cinder.volume.drivers import nfs
 
 
@@ -3459,6 +3459,14 @@ data:
             snapshot.progress = "0%"
             snapshot.save()
             super()._nova_assisted_vol_snap_delete(context, snapshot, delete_info)
+
+        def _do_create_volume(self, volume: Volume) -> None:
+            """An encrypted volume is a qcow2 file. The driver records it as raw, and QEMU then finds no LUKS header."""
+            super()._do_create_volume(volume)
+            if volume.encryption_key_id is not None:
+                with volume.obj_as_admin():
+                    volume.admin_metadata["format"] = "qcow2"
+                    volume.save()
   connected.py: |
     """Tells whether the processes of this container are connected to a server, from what the kernel knows.
 
@@ -3543,7 +3551,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-backup-programs-9d91c5aa9dd4
+  name: cinder-backup-programs-9019f3d25c47
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-26c319dac253
@@ -4519,7 +4527,7 @@ metadata:
   name: cinder-upgrade-check-programs-1647df25b1d1
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-volume-files-programs-aeab53ee594d
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-volume-files-programs-f7ee59738c51
 apiVersion: v1
 data:
   cinder_nfs.py: |
@@ -4531,7 +4539,7 @@ data:
     """
 
     from cinder.context import RequestContext
-    from cinder.objects import Snapshot
+    from cinder.objects import Snapshot, Volume
     from cinder.volume.drivers import nfs
 
 
@@ -4540,6 +4548,14 @@ data:
             snapshot.progress = "0%"
             snapshot.save()
             super()._nova_assisted_vol_snap_delete(context, snapshot, delete_info)
+
+        def _do_create_volume(self, volume: Volume) -> None:
+            """An encrypted volume is a qcow2 file. The driver records it as raw, and QEMU then finds no LUKS header."""
+            super()._do_create_volume(volume)
+            if volume.encryption_key_id is not None:
+                with volume.obj_as_admin():
+                    volume.admin_metadata["format"] = "qcow2"
+                    volume.save()
   connected.py: |
     """Tells whether the processes of this container are connected to a server, from what the kernel knows.
 
@@ -4624,7 +4640,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-volume-files-programs-aeab53ee594d
+  name: cinder-volume-files-programs-f7ee59738c51
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-volume-types-programs-317fb7c3de96
