@@ -1,8 +1,8 @@
 import { Cloud } from "./components/cloud";
-import { installStructDecoder } from "./lib/struct-decoder";
+import { tuneSdk } from "./lib/sdk-tuning";
 import { stackSettings } from "./settings/stack";
 
-installStructDecoder();
+tuneSdk();
 
 const settings = stackSettings();
 const cloud = new Cloud("cloud", { settings });

@@ -7,7 +7,7 @@ import {
   textOfNotRun,
 } from "../components/live/run-checks";
 import { liveCloud } from "../components/live/facts";
-import { kubectl } from "../lib/kube/client";
+import { connectReader } from "../lib/kube/reader";
 import { specOf } from "../settings/footprints";
 import { checkTogether } from "../settings/together";
 import { cephAccess } from "./check-ceph";
@@ -19,12 +19,15 @@ import { chooseStack } from "./stack";
 
 export async function check(options: StackOption & JsonOption): Promise<number> {
   const stack = await chooseStack(options.stack);
-  const spec = specOf(await settingsOf(stack));
-  checkTogether(spec.settings, spec.footprint);
   const report = await withProgress("Checking the cluster", async (): Promise<Report> => {
+    const previewing = checksOfPreview(stack);
+    previewing.catch(() => undefined);
+    const spec = specOf(await settingsOf(stack));
+    checkTogether(spec.settings, spec.footprint);
+    const kubectl = connectReader();
     // One error for a cluster that does not answer, instead of one for each check.
     await kubectl(["get", "--raw=/version"], { timeout: 10 });
-    const ofPreview = await checksOfPreview(stack);
+    const ofPreview = await previewing;
     const checks = [...(ofPreview ? [] : checksFor(spec.settings)), cephAccess];
     const own = await runChecks(checks, { ...liveCloud(kubectl), stack: () => stack }, spec);
     const all = <List extends keyof Report>(list: List) =>

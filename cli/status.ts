@@ -3,8 +3,8 @@ import { backupSchedules } from "../components/checks/health/backups";
 import { type Identified, type NotRun, runChecks, textOfFindings } from "../components/live/run-checks";
 import { liveCloud } from "../components/live/facts";
 import { UserError } from "../lib/error";
-import { kubectl } from "../lib/kube/client";
 import { isOurs } from "../lib/kube/objects";
+import { connectReader } from "../lib/kube/reader";
 import type { JsonOption } from "./command";
 import { paint, printJson, withProgress } from "./output";
 
@@ -26,7 +26,7 @@ export async function status({ json }: JsonOption): Promise<number> {
 }
 
 export async function readStatus(): Promise<Status> {
-  const live = liveCloud(kubectl);
+  const live = liveCloud(connectReader());
   const [workloads, cronJobs, { findings, advice, notRun }] = await Promise.all([
     live.workloads(),
     live.cronJobs(),

@@ -5,10 +5,10 @@ import { liveCloud } from "../components/live/facts";
 import { kubectl, type Kubectl } from "../lib/kube/client";
 
 /** Says nothing where the cluster cannot be read: the command reports that itself, if it needs the cluster. */
-export async function warnOf(...checks: Check[]): Promise<void> {
-  const impatient: Kubectl = (args) => kubectl(args, { timeout: 5 });
+export async function warnOf(checks: Check[], client: Kubectl = kubectl): Promise<void> {
+  const impatient: Kubectl = (args) => client(args, { timeout: 5 });
   const { findings, advice } = await runChecks(checks, liveCloud(impatient), undefined);
   for (const finding of [...findings, ...advice]) console.error(`warning: ${textOfFinding(finding)}`);
 }
 
-export const warnOfUnfinishedRestore = (): Promise<void> => warnOf(unfinishedRestore);
+export const warnOfUnfinishedRestore = (): Promise<void> => warnOf([unfinishedRestore]);

@@ -60,7 +60,7 @@ export class Cloud extends pulumi.ComponentResource {
           placePods(settings),
           ...(settings.footprint === "base" ? [warnOfBrokenRules] : []),
           ...update.recoveries,
-          update.journal,
+          ...update.records,
         ],
       },
     );

@@ -1,5 +1,6 @@
 /* What programs of one's own import: `import { Cloud } from "genestack"`. */
 
+export { tuneSdk } from "../lib/sdk-tuning";
 export { images, type Images } from "../releases/images";
 export { cloudSettings } from "../settings/read";
 export { stackSettings } from "../settings/stack";

@@ -31,6 +31,8 @@ export interface LastingChange {
 export interface StackObject {
   object: KubeObject;
   retained?: boolean;
+  /** Whether the update applies it even if it looks the same: a secret has changed, or it never became ready. */
+  isUpdated?: boolean;
 }
 
 /** What Pulumi's previews have in the place of what is known only once it is done. */
@@ -59,7 +61,7 @@ function changesOf(before: StackObject[], after: StackObject[]): Change[] {
   const now = new Map(after.map((one) => [keyOf(one.object), one]));
   return [...new Set([...old.keys(), ...now.keys()])].sort().flatMap((key) => {
     const [was, is] = [old.get(key), now.get(key)];
-    if (was && is && isSame(was.object, is.object)) return [];
+    if (was && is && !is.isUpdated && isSame(was.object, is.object)) return [];
     return { before: was?.object, after: is?.object, retained: was?.retained };
   });
 }

@@ -1,11 +1,12 @@
-import { identity, lastingName } from "../../components/chart/object";
+import { groupOf, identity, lastingName, versionOf } from "../../components/chart/object";
 import { cloudType } from "../../components/cluster/deployed";
 import { manualChanges } from "../../components/live/manual-changes";
-import { kubectl, readJson } from "../../lib/kube/client";
+import { type Kubectl, list } from "../../lib/kube/client";
 import { KubeError } from "../../lib/kube/error";
 import { differencesIn, isPulumi, managersOf } from "../../lib/kube/managed-fields";
 import type { KubeObject } from "../../lib/kube/objects";
-import { readDeployment } from "../update/target";
+import type { RunResult } from "../../lib/run";
+import type { Deployment } from "../update/target";
 
 /** An object that is not as the stack's last update left it. Values are left out, because a person may have set a secret. */
 export interface Drift {
@@ -22,11 +23,14 @@ interface Recorded {
 }
 
 /** Warns of a cluster that cannot be read, because a plan needs none. */
-export async function readDrift(stack: string): Promise<Drift[]> {
-  const recorded = await readRecorded(stack);
+export async function readDrift(state: Promise<RunResult>, kubectl: Kubectl): Promise<Drift[]> {
+  const recorded = recordedIn(await state);
   if (recorded.length === 0) return [];
   try {
-    const live = await readLive(recorded.map(({ outputs }) => outputs));
+    const live = await readLive(
+      recorded.map(({ outputs }) => outputs),
+      kubectl,
+    );
     return recorded.flatMap((one) => driftOf(one, live.get(identity(one.outputs))) ?? []);
   } catch (error) {
     if (!(error instanceof KubeError)) throw error;
@@ -35,27 +39,26 @@ export async function readDrift(stack: string): Promise<Drift[]> {
   }
 }
 
-/** Not the Secrets, whose values the state encrypts, nor the objects of which the stack only sets some fields. */
-async function readRecorded(stack: string): Promise<Recorded[]> {
-  const { resources = [] } = (await readDeployment(stack)) ?? {};
+/** Not the Secrets, nor the objects of which the stack only sets some fields. */
+function recordedIn({ code, stdout }: RunResult): Recorded[] {
+  // The preview says why.
+  if (code !== 0) return [];
+  const { resources = [] } = (JSON.parse(stdout) as { deployment: Deployment | null }).deployment ?? {};
   return resources
     .filter(({ urn, type }) => urn.includes(cloudType) && /^kubernetes:(?!.*(:Secret|Patch)$)/.test(type))
     .filter(({ inputs, outputs }) => inputs && outputs?.metadata) as unknown as Recorded[];
 }
 
-async function readLive(objects: KubeObject[]): Promise<Map<string, KubeObject>> {
-  const items = objects.map(({ apiVersion, kind, metadata: { name, namespace } }) => ({
-    apiVersion,
-    kind,
-    metadata: { name, namespace },
-  }));
-  const found = await readJson<KubeObject | undefined>(
-    kubectl,
-    // The empty namespace lets each object name its own.
-    ["get", "--filename=-", "--namespace=", "--ignore-not-found", "--show-managed-fields", "--output=json"],
-    { input: JSON.stringify({ apiVersion: "v1", kind: "List", items }) },
+/** One request for each kind and namespace. */
+async function readLive(objects: KubeObject[], kubectl: Kubectl): Promise<Map<string, KubeObject>> {
+  const scopes = objects.map(
+    (object) => `${object.kind}.${versionOf(object)}.${groupOf(object)} ${object.metadata.namespace ?? ""}`,
   );
-  return new Map(((found?.items ?? []) as KubeObject[]).map((object) => [identity(object), object]));
+  const lists = [...new Set(scopes)].map((scope) => {
+    const [kind, namespace] = scope.split(" ");
+    return list(kubectl, kind!, `--namespace=${namespace}`, "--show-managed-fields");
+  });
+  return new Map((await Promise.all(lists)).flat().map((object) => [identity(object), object]));
 }
 
 function driftOf({ inputs, outputs }: Recorded, live: KubeObject | undefined): Drift | undefined {

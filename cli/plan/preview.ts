@@ -4,36 +4,23 @@ import { join, resolve } from "node:path";
 import type { KubeObject } from "../../components/chart/object";
 import { UserError } from "../../lib/error";
 import { backendUrl } from "../../lib/file-backend";
-import { attempt, run } from "../../lib/run";
+import { attempt, run, type RunResult } from "../../lib/run";
 import { overlaid } from "../../settings/overlay";
+import { dryRun } from "../dry-run";
+import type { Stack } from "../dry-run/stack";
+import { isChange, type Step } from "../dry-run/steps";
 import { isEncrypted, readableConfig } from "../images/stack";
 import { type Difference, differenceOf, type StackObject } from "./changes";
 
-/** A state in `pulumi preview --json`. */
-interface State {
-  type: string;
-  inputs?: object;
-  retainOnDelete?: boolean;
-}
-interface Step {
-  oldState?: State;
-  newState?: State;
-}
-
 /** What `pulumi up` would change, by the state that Pulumi has of the cloud. */
-export async function differenceFromCloud(
-  folder: string,
-  stack: string,
+export const differenceFromCloud = async (
+  stack: Stack,
   policyPacks: string[],
-): Promise<Difference> {
-  return differenceIn(await preview(folder, stack, policyPacks));
-}
+  state: Promise<RunResult>,
+): Promise<Difference> => differenceIn(await preview(stack, policyPacks, state));
 
-/** The same from the output of `pulumi preview --json --show-sames`. */
-export function differenceIn(json: string): Difference {
-  const steps = stepsIn(json);
-  return differenceOf(objectsIn(steps, "oldState"), objectsIn(steps, "newState"));
-}
+export const differenceIn = (steps: Step[]): Difference =>
+  differenceOf(objectsIn(steps, "oldState"), objectsIn(steps, "newState"));
 
 /** What differs between two commits, where each makes the cloud from nothing. */
 export async function differenceFromCommit(
@@ -93,7 +80,7 @@ export async function fromNothing(
       if (name !== file && !name.startsWith(".")) symlinkSync(join(folder, name), join(copy, name));
     writeFileSync(join(copy, file), readableCopy(join(folder, file), releases));
     await run("pulumi", ["stack", "init", stack, "--no-select", "--non-interactive"], { cwd: copy, env });
-    return objectsIn(stepsIn(await preview(copy, stack, policyPacks, env)), "newState");
+    return objectsIn(await preview({ folder: copy, name: stack, env }, policyPacks), "newState");
   } finally {
     rmSync(copy, { recursive: true, force: true });
   }
@@ -113,45 +100,14 @@ function readableCopy(file: string, releases: Record<string, string>): string {
   return JSON.stringify({ config: Object.fromEntries(values) });
 }
 
-/** A preview stores nothing, but Pulumi 3.277 would still serialize the whole state for each change. */
-export const previewEnvironment = { PULUMI_SKIP_CHECKPOINTS: "true" };
-
-const stepsIn = (json: string): Step[] => (JSON.parse(json) as { steps?: Step[] }).steps ?? [];
-
-async function preview(
-  folder: string,
-  stack: string,
-  policyPacks: string[],
-  env: Record<string, string> = {},
-): Promise<string> {
-  const policies = policyPacks.map((pack) => `--policy-pack=${resolve(pack)}`);
-  const args = ["preview", "--stack", stack, "--non-interactive", ...policies];
-  const { code, stdout, stderr } = await attempt("pulumi", [...args, "--json", "--show-sames"], {
-    cwd: folder,
-    env: { ...env, ...previewEnvironment },
-  });
-  if (code === 0) return stdout;
-  // Pulumi leaves violations of policies out of its JSON.
-  const text = policies.length > 0 ? (await attempt("pulumi", args, { cwd: folder, env })).stdout : "";
-  const violations = /^Policies:\n[^]*\[mandatory\][^]*?(?=^\S)/m.exec(text)?.[0];
-  throw new UserError(`pulumi preview --stack ${stack} failed`, {
-    why: violations ?? (errorsIn(stdout) || stderr.trim()),
+async function preview(stack: Stack, policyPacks: string[], state?: Promise<RunResult>): Promise<Step[]> {
+  const flags = policyPacks.map((pack) => `--policy-pack=${resolve(pack)}`);
+  const { steps, failure } = await dryRun(stack, { flags, state });
+  if (failure === undefined) return steps;
+  throw new UserError(`the preview of stack "${stack.name}" failed`, {
+    why: failure,
     remedy: "resolve the cause and run the command again; nothing was changed",
   });
-}
-
-/** What the program said, without Pulumi's lines around it. */
-export function errorsIn(json: string): string {
-  try {
-    const { diagnostics = [] } = JSON.parse(json) as {
-      diagnostics?: { severity: string; message: string }[];
-    };
-    return diagnostics
-      .flatMap(({ severity, message }) => (severity === "error" ? message.trim() : []))
-      .join("\n");
-  } catch {
-    return "";
-  }
 }
 
 const objectsIn = (steps: Step[], state: "oldState" | "newState"): StackObject[] =>
@@ -160,5 +116,6 @@ const objectsIn = (steps: Step[], state: "oldState" | "newState"): StackObject[]
     // What sets fields of others' objects is no object.
     if (!type.startsWith("kubernetes:") || type.endsWith("Patch") || !inputs || !("kind" in inputs))
       return [];
-    return { object: inputs as KubeObject, retained: retainOnDelete };
+    const isUpdated = isChange(step) && step.oldState !== undefined && step.newState !== undefined;
+    return { object: inputs as KubeObject, retained: retainOnDelete, isUpdated };
   });

@@ -1,7 +1,7 @@
 import { parse } from "yaml";
 import { jobsRestoreOf, type Restore, restoreName, restoreOf } from "../../components/backup/restore";
 import type { KubeObject } from "../../components/chart/object";
-import { isApi, isMigration } from "../../components/live/migrations";
+import { compactTime, isApi, isMigration } from "../../components/live/migrations";
 import { componentOf, serviceOf } from "../../lib/kube/objects";
 import { serviceNames } from "../../settings/schema";
 import type { RestorePoint } from "../restore-points";
@@ -21,11 +21,9 @@ export interface Request {
   at?: string;
 }
 
-const compact = (time: string): string => time.replace(/[-:]|\.\d+/g, "");
-
 export const restoreNow = ({ point, services, asIs, at }: Request): Restore => ({
   point,
-  at: at ?? compact(new Date().toISOString()),
+  at: at ?? compactTime(new Date().toISOString()),
   services,
   asIs,
 });
@@ -76,5 +74,5 @@ const lacksMigrationJob = (target: Target, service: string): boolean =>
 function isInBackup(job: KubeObject, moment: string): boolean {
   if (componentOf(job) === "ovn-sync") return true;
   const completed: string | undefined = job.status?.completionTime;
-  return completed !== undefined && compact(completed) < moment;
+  return completed !== undefined && compactTime(completed) < moment;
 }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubeObject } from "../../components/chart/object";
-import { migrationsOf, releaseOfJob, withDeletedMigrations } from "../../components/live/migrations";
+import { allMigrations, type Migration, releaseOfJob } from "../../components/live/migrations";
 import { UserError } from "../../lib/error";
 import { serviceOf } from "../../lib/kube/objects";
 import { tablesOf } from "../../releases/tables";
@@ -42,6 +42,7 @@ export interface Evidence {
   backups: RestorePoint[];
   /** Migration Jobs, including those that failed or still run. */
   jobs: KubeObject[];
+  recorded?: Migration[];
   /** The stack's objects, whose APIs stand in for deleted Jobs. */
   objects?: KubeObject[];
 }
@@ -52,7 +53,7 @@ export function newerSchemas(services: string[], wanted: Releases, evidence: Evi
     const schema = tablesOf(service, wanted[service]!);
     const jobs = evidence.jobs.filter((job) => serviceOf(job)! === service);
     // A migration that has started counts in any case: it may be about to change the schema, or have changed only rows.
-    const [since] = withDeletedMigrations(migrationsOf(jobs), evidence.objects ?? [])
+    const [since] = allMigrations(evidence.recorded ?? [], jobs, evidence.objects ?? [])
       .filter((migration) => migration.service === service && isNewer(service, migration.release, wanted))
       .map(({ ended }) => ended)
       .sort();

@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
 import type { KubeObject } from "../../components/chart/object";
+import { readRecordedMigrations } from "../../components/live/migrations";
 import { UserError } from "../../lib/error";
+import { kubectl } from "../../lib/kube/client";
 import { attempt, type RunResult } from "../../lib/run";
 import { textOf } from "../backup";
 import { linesOf, minuteOf } from "../history";
@@ -107,9 +109,13 @@ async function planData(
   if (upgraded.length === 0) return undefined;
   const schedule = await findSchedule();
   if (!schedule) throw noBackups();
-  const [listed, versions] = await Promise.all([restorePoints(schedule), schemaVersions(schedule)]);
+  const [listed, versions, recorded] = await Promise.all([
+    restorePoints(schedule),
+    schemaVersions(schedule),
+    readRecordedMigrations(kubectl),
+  ]);
   const backups = listed.filter(isReadable);
-  const schemas = newerSchemas(upgraded, wanted, { versions, backups, ...records });
+  const schemas = newerSchemas(upgraded, wanted, { versions, backups, recorded, ...records });
   if (schemas.length === 0) return undefined;
   const backup = backupBefore(schemas, backups);
   return { backup, text: `data of ${textOf(backup)}\n  ${await lossSince(schedule, backup.name)}` };

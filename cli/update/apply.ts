@@ -2,8 +2,9 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { parse as parseYaml } from "yaml";
 import { UserError } from "../../lib/error";
 import { refuseSwitchedContext } from "../../lib/kube/context";
-import { attempt, type RunResult } from "../../lib/run";
+import type { RunOptions, RunResult } from "../../lib/run";
 import { Interrupted } from "../command";
+import { pulumiOn, type Stack } from "../dry-run/stack";
 import { consequencesOf } from "../plan/consequences";
 import { differenceIn } from "../plan/preview";
 import { textOf } from "../plan/text";
@@ -12,7 +13,7 @@ import { deleteAbandonedWorkloads } from "./abandoned";
 import { ignoreHangup, interruptible } from "./interrupt";
 import type { UpdateOptions } from "./options";
 import { passphraseEnvironment } from "./passphrase";
-import { checkPreviews, type Pulumi } from "./preview";
+import { checkPreviews } from "./preview";
 import { confirmChange } from "./prompt";
 import { withSetting } from "./stack-file";
 import type { Target } from "./target";
@@ -39,25 +40,23 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
   interruptible(async (signal) => {
     const { file, moves } = target;
     refuseWithoutSettings(target.stack, file);
-    const pulumi = pulumiOn(target, await passphraseEnvironment(target, signal));
+    const stack = stackOf(target, await passphraseEnvironment(target, signal));
     const undo: (() => unknown)[] = [];
     try {
       const original = readFileSync(file, "utf8");
       undo.push(() => writeFileSync(file, original));
-      if (!target.state) undo.push(await createStack(pulumi, original));
+      if (!target.state) undo.push(await createStack(stack, original));
       const edited = change.edit(readFileSync(file, "utf8"));
       const planned = moves ? withSetting(edited, moveSetting, target.cluster) : edited;
       const flags = moves ? ["--refresh", "--run-program"] : [];
 
       signal.throwIfAborted();
       console.error("Previewing the update...");
-      const previewFlags = change.showsPlan ? [...flags, "--show-sames"] : flags;
-      const preview = await checkPreviews(
-        pulumi,
-        { planned, baseline: change.baseline },
-        previewFlags,
-      ).finally(() => signal.throwIfAborted());
-      if (change.showsPlan) console.log(textOf(target.stack, consequencesOf(differenceIn(preview))));
+      const drafts = { planned, baseline: change.baseline };
+      const steps = await checkPreviews(stack, drafts, { flags, signal }).finally(() =>
+        signal.throwIfAborted(),
+      );
+      if (change.showsPlan) console.log(textOf(target.stack, consequencesOf(differenceIn(steps))));
       if (!yes && !(await confirmChange(change.verb, target, signal))) return false;
 
       // Without this process, Pulumi would die of SIGPIPE, with its lock held and operations pending.
@@ -66,7 +65,7 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
       if (revert) undo.push(revert);
       await refuseSwitchedContext().finally(() => signal.throwIfAborted());
       writeFileSync(file, planned);
-      const result = await pulumi(["up", "--yes", "--skip-preview", "--suppress-outputs", ...flags], {
+      const result = await pulumi(stack, ["up", "--yes", "--skip-preview", "--suppress-outputs", ...flags], {
         inherit: json ? "stderr" : true,
       });
       if (result.code === 0 || hasBegun(result)) undo.length = 0;
@@ -80,28 +79,25 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
     }
   });
 
-function pulumiOn({ stack, state }: Target, passphrase: Record<string, string>): Pulumi {
+function stackOf({ stack, state }: Target, passphrase: Record<string, string>): Stack {
   // Fields that a killed update applied belong to its field manager, and would conflict.
   const env = state?.hasPendingOperations
     ? { ...passphrase, PULUMI_K8S_ENABLE_PATCH_FORCE: "true" }
     : passphrase;
-  return (args, options) =>
-    attempt("pulumi", [...args, "--stack", stack, "--non-interactive"], {
-      ...options,
-      cwd: stackFolder(),
-      env: { ...env, ...options?.env },
-      finishes: true,
-    });
+  return { folder: stackFolder(), name: stack, env };
 }
 
+const pulumi = (stack: Stack, args: string[], options?: RunOptions): Promise<RunResult> =>
+  pulumiOn(stack, args, { ...options, finishes: true });
+
 /** Returns how to remove the stack again. */
-async function createStack(pulumi: Pulumi, stackFile: string): Promise<() => Promise<unknown>> {
+async function createStack(stack: Stack, stackFile: string): Promise<() => Promise<unknown>> {
   // Without the flag, a file or bucket backend replaces the stack file's KMS or Vault key with a passphrase.
   const { secretsprovider } = parseYaml(stackFile) ?? {};
   const flags = secretsprovider ? [`--secrets-provider=${secretsprovider}`] : [];
-  const { code, stderr } = await pulumi(["stack", "init", "--no-select", ...flags]);
+  const { code, stderr } = await pulumi(stack, ["stack", "init", "--no-select", ...flags]);
   if (code !== 0) throw new UserError("the stack cannot be created", { why: stderr.trim() });
-  return () => pulumi(["stack", "rm", "--yes", "--preserve-config"]);
+  return () => pulumi(stack, ["stack", "rm", "--yes", "--preserve-config"]);
 }
 
 /** Pulumi names resources by type, such as pulumi:pulumi:Stack, only once it holds the lock and has started. */

@@ -1,11 +1,8 @@
-import { isDeepStrictEqual } from "node:util";
 import { UserError } from "../../lib/error";
-import type { RunOptions, RunResult } from "../../lib/run";
-import { errorsIn, previewEnvironment } from "../plan/preview";
+import { dryRun, exportState } from "../dry-run";
+import type { Stack } from "../dry-run/stack";
+import { isChange, type Outcome, type Step } from "../dry-run/steps";
 import { restoreSetting, withDraft, withSetting } from "./stack-file";
-
-/** Runs a Pulumi command on the target's stack. */
-export type Pulumi = (args: string[], options?: RunOptions) => Promise<RunResult>;
 
 export interface Drafts {
   /** The stack file to deploy. */
@@ -19,38 +16,40 @@ const listedChanges = 20;
 /**
  * Previews drafts of the stack file. Fails if the update would, or if it would apply changes that the command did not cause.
  *
- * @returns the JSON of the planned update's preview
+ * @returns the steps of the planned update
  */
 export async function checkPreviews(
-  pulumi: Pulumi,
+  stack: Stack,
   { planned, baseline }: Drafts,
-  flags: string[],
-): Promise<string> {
-  const preview = (text: string): Promise<RunResult> =>
-    withDraft(text, (path) =>
-      pulumi(["preview", "--json", `--config-file=${path}`, ...flags], { env: previewEnvironment }),
-    );
+  options: { flags: string[]; signal: AbortSignal },
+): Promise<Step[]> {
+  const state = exportState(stack);
+  const preview = (text: string): Promise<Outcome> =>
+    withDraft(text, (configFile) => dryRun(stack, { ...options, configFile, state }));
   const ofBaseline = baseline === undefined ? undefined : preview(baseline);
   // A request to restore cannot fail a preview, and each preview prolongs the outage.
   const onlyRestores = baseline !== undefined && withoutRestore(planned) === withoutRestore(baseline);
-  const ofPlanned = onlyRestores && (await ofBaseline)?.code === 0 ? ofBaseline! : preview(planned);
-  const [update, pending] = await Promise.all([ofPlanned, ofBaseline]);
-  if (update.code !== 0)
+  const isCovered = onlyRestores && (await ofBaseline!).failure === undefined;
+  const [update, pending] = await Promise.all([isCovered ? ofBaseline! : preview(planned), ofBaseline]);
+  if (update.failure !== undefined)
     throw new UserError("the preview failed", {
-      why: errorsIn(update.stdout) || update.stderr.trim(),
+      why: update.failure,
       remedy: "resolve the cause and run the command again; nothing was changed",
     });
   if (pending) refuseChanges(pending);
-  return update.stdout;
+  return update.steps;
 }
 
-function refuseChanges(pending: RunResult): void {
-  // For example a release that was lowered by hand, which the preflight accepts only together with a restore.
-  if (pending.code !== 0)
+function refuseChanges({ steps, failure }: Outcome): void {
+  // For example a release that was lowered by hand, which the checks accept only together with a restore.
+  if (failure !== undefined)
     return console.error(
       "warning: the current settings fail their preview, so other pending changes were not checked.",
     );
-  const changes = changesIn(pending.stdout);
+  const changes = steps.filter(isChange).map(({ op, urn }) => {
+    const [, , type = "", name] = urn.split("::");
+    return `${op} ${type.split(":").at(-1)} ${name}`;
+  });
   if (changes.length === 0) return;
   const more = changes.length > listedChanges ? [`and ${changes.length - listedChanges} more`] : [];
   throw new UserError("the update would also apply changes that this command did not cause", {
@@ -61,40 +60,3 @@ function refuseChanges(pending: RunResult): void {
 }
 
 const withoutRestore = (file: string): string => withSetting(file, restoreSetting, undefined);
-
-/** A step in `pulumi preview --json`. */
-interface Step {
-  op: string;
-  urn: string;
-  oldState?: { inputs?: object };
-  newState?: { inputs?: object };
-  /** By property path. */
-  detailedDiff?: Record<string, unknown> | null;
-}
-
-/** Its update changes no object. One is pending after a command that forced patches (apply.ts). */
-const isProvider = (urn: string): boolean => urn.includes("::pulumi:providers:");
-
-/**
- * Labels and annotations do not raise an object's generation, by which the Kubernetes provider detects a stale cache. It can
- * therefore record the object from before such an update, and plan that update again.
- */
-function repeatsMetadata({ oldState, newState, detailedDiff }: Step): boolean {
-  const paths = Object.keys(detailedDiff ?? {});
-  return (
-    paths.length > 0 &&
-    paths.every((path) => /^metadata\.(labels|annotations)\b/.test(path)) &&
-    isDeepStrictEqual(oldState?.inputs, newState?.inputs)
-  );
-}
-
-function changesIn(json: string): string[] {
-  const { steps = [] } = JSON.parse(json) as { steps?: Step[] };
-  return steps
-    .filter(({ op }) => ["create", "update", "replace", "delete"].includes(op))
-    .filter((step) => !(step.op === "update" && (isProvider(step.urn) || repeatsMetadata(step))))
-    .map(({ op, urn }) => {
-      const [, , type = "", name] = urn.split("::");
-      return `${op} ${type.split(":").at(-1)} ${name}`;
-    });
-}

@@ -89,7 +89,7 @@ const unmanagedCloudError = ({ stack, context, state }: Omit<Target, "moves">): 
   });
 
 /** The part of `pulumi stack export` that is readable without the passphrase. */
-interface Deployment {
+export interface Deployment {
   manifest?: { time: string };
   resources?: (StoredResource & { urn: string; inputs?: object })[];
   secrets_providers?: { type: string };
@@ -97,7 +97,7 @@ interface Deployment {
 }
 
 /** Undefined where the stack does not exist. */
-export async function readDeployment(stack: string): Promise<Deployment | undefined> {
+async function readDeployment(stack: string): Promise<Deployment | undefined> {
   const args = ["stack", "export", "--stack", stack, "--non-interactive"];
   const { code, stdout, stderr } = await attempt("pulumi", args, { cwd: stackFolder() });
   if (code !== 0) {

@@ -1,4 +1,4 @@
-import { type Kubectl, readJson } from "../../lib/kube/client";
+import { find, type Kubectl } from "../../lib/kube/client";
 import type { Restore } from "./restore";
 
 /* The record of a restore that `genestack restore` has begun, and deletes when it has finished. */
@@ -12,8 +12,8 @@ export interface UnfinishedRestore {
 }
 
 export async function readUnfinishedRestore(kubectl: Kubectl): Promise<UnfinishedRestore | undefined> {
-  const output = "--output=jsonpath={.data.restore}";
-  return readJson(kubectl, ["get", "configmap", recordName, "--ignore-not-found", output]);
+  const record = await find(kubectl, "configmap", recordName);
+  return record && (JSON.parse(record.data.restore) as UnfinishedRestore);
 }
 
 /** The command that performs a restore, and continues it. */

@@ -114,9 +114,7 @@ export class HelmChart extends pulumi.ComponentResource<ChartData> {
 
   /** Settles once the objects are made that wait for nothing: files, accounts, rules. */
   get prepared(): Promise<void> {
-    const made = pulumi
-      .output(this.getData())
-      .apply(({ immediate }) => pulumi.all(immediate.map(({ urn }) => urn)));
+    const made = pulumi.output(this.getData().then(({ immediate }) => immediate.map(({ urn }) => urn)));
     return new Promise((done) => made.apply(() => done()));
   }
 

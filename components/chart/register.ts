@@ -37,24 +37,21 @@ export function registerObject(
 ): KubernetesResource {
   warnOfInvalidTimeout(name, object);
   const secret = object.apiVersion === "v1" && object.kind === "Secret";
-  return withoutStackTraces(
-    () =>
-      new KubernetesResource(
-        typeToken(object),
-        name,
-        {
-          spec: undefined,
-          status: undefined,
-          ...(secret ? withSecretData(object) : object),
-          metadata: withWaits(object),
-        },
-        {
-          version: sdk.version,
-          customTimeouts: timeouts(object),
-          ...(secret ? { additionalSecretOutputs: ["data", "stringData"] } : {}),
-          ...options,
-        },
-      ),
+  return new KubernetesResource(
+    typeToken(object),
+    name,
+    {
+      spec: undefined,
+      status: undefined,
+      ...(secret ? withSecretData(object) : object),
+      metadata: withWaits(object),
+    },
+    {
+      version: sdk.version,
+      customTimeouts: timeouts(object),
+      ...(secret ? { additionalSecretOutputs: ["data", "stringData"] } : {}),
+      ...options,
+    },
   );
 }
 
@@ -65,17 +62,6 @@ function warnOfInvalidTimeout(name: string, object: ObjectArgs): void {
   void pulumi.log.warn(
     `${name}: ${TIMEOUT} is "${value}", which is not a valid timeout\n  fix: set a positive number of seconds, such as "7200"`,
   );
-}
-
-/** The SDK formats a stack trace for each promise of a resource, in case it leaks. That is a quarter of the program's CPU time. */
-function withoutStackTraces<T>(work: () => T): T {
-  const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = 0;
-  try {
-    return work();
-  } finally {
-    Error.stackTraceLimit = stackTraceLimit;
-  }
 }
 
 /**

@@ -82,6 +82,10 @@ export function delayDependents(resource: pulumi.Resource, until: (urn: string) 
   });
 }
 
+/** Unlike `apply`, it also settles for an unknown value. The SDK's types omit it. */
+export const valueOf = <Value>(output: pulumi.Output<Value>): Promise<Value | undefined> =>
+  (output as unknown as { promise: () => Promise<Value> }).promise();
+
 /** After a change that did not go through the provider. */
 export async function awaitReplacedPods(object: KubeObject, flags: string[]): Promise<void> {
   if (WORKLOADS.has(object.kind) && isAwaited(object))

@@ -1,4 +1,4 @@
-import type { Kubectl } from "../../lib/kube/client";
+import { type Kubectl, list } from "../../lib/kube/client";
 import type { Spec } from "../../settings/footprints";
 import type { Settings } from "../../settings/schema";
 import { defineCheck, type Finding, warning } from "../live/check";
@@ -25,10 +25,8 @@ export async function unwatchedWarnings(settings: OperatorSettings, kubectl: Kub
 }
 
 async function namespacesWith(resource: string, kubectl: Kubectl): Promise<string[]> {
-  const output = "--output=jsonpath={.items[*].metadata.namespace}";
-  // A new cluster has no such CRD.
-  const names = await kubectl(["get", resource, "--all-namespaces", output]).catch(() => "");
-  return [...new Set(names.match(/\S+/g))];
+  const servers = await list(kubectl, resource, "--all-namespaces");
+  return [...new Set(servers.map(({ metadata }) => metadata.namespace!))];
 }
 
 export const unwatchedServers = defineCheck({

@@ -5,7 +5,7 @@ import { connect } from "../../lib/kube/client";
 import { KubeError } from "../../lib/kube/error";
 import type { KubeObject } from "../chart/object";
 import { callerProvider, createDefaultProvider, expandHome, flagsOf } from "./connection";
-import { type Binding, type Deployed, deployedIn, objectsIn, readResources } from "./deployed";
+import { type Binding, type Deployed, deployedIn, objectsIn, type StoredResource } from "./deployed";
 import { type Identity, isOtherCluster, moveCommand, otherClusterError, readIdentity } from "./identity";
 
 /** The cluster that this run works on, once it is known to be the stack's. */
@@ -69,6 +69,15 @@ async function findTarget(
   const moves = moveTo === live.cluster && deployed.namespace !== live.namespace;
   const previousNamespace = moves ? deployed.namespace : undefined;
   return { flags, isReachable: true, binding, previousNamespace, recorded, urns: Object.keys(resources) };
+}
+
+/** The engine answers from the last checkpoint, with any backend. By URN. */
+async function readResources(): Promise<Record<string, StoredResource>> {
+  const stackName = [pulumi.getOrganization(), pulumi.getProject(), pulumi.getStack()].join("/");
+  const { outputs = {} } = (await pulumi.runtime.invoke("pulumi:pulumi:readStackResourceOutputs", {
+    stackName,
+  })) as { outputs?: Record<string, StoredResource> };
+  return outputs;
 }
 
 const urnOf = (resource: pulumi.Resource): Promise<string> =>

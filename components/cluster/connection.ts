@@ -4,6 +4,7 @@ import { join } from "node:path";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { onExit } from "signal-exit";
+import { defaultProviderName } from "./deployed";
 
 /** What the cloud needs of a Kubernetes provider. Spread it into the arguments of one that you pass to Cloud. */
 export const providerArgs = {
@@ -14,9 +15,6 @@ export const providerArgs = {
   // Adopts objects that an earlier stack retained, or that a killed update created.
   upsertExistingObjects: true,
 } satisfies kubernetes.ProviderArgs;
-
-/** Name of the provider that Cloud creates unless the caller passes one. */
-export const defaultProviderName = "cluster";
 
 /**
  * Uses the current context of KUBECONFIG and stores no path in the state. With a stored path the provider replaces every

@@ -1,8 +1,9 @@
-import * as pulumi from "@pulumi/pulumi";
 import type { KubeObject } from "../chart/object";
-import { defaultProviderName } from "./connection";
 
 export const cloudType = "genestack:index:Cloud";
+
+/** Name of the provider that Cloud creates unless the caller passes one. */
+export const defaultProviderName = "cluster";
 
 /** What Cloud records as its output `binding`. */
 export interface Binding {
@@ -25,15 +26,6 @@ export interface Deployed {
 export interface StoredResource {
   type: string;
   outputs?: { binding?: Binding; kubeconfig?: unknown; metadata?: { name?: string; uid?: string } };
-}
-
-/** The engine answers from the last checkpoint, with any backend. By URN. */
-export async function readResources(): Promise<Record<string, StoredResource>> {
-  const stackName = [pulumi.getOrganization(), pulumi.getProject(), pulumi.getStack()].join("/");
-  const { outputs = {} } = (await pulumi.runtime.invoke("pulumi:pulumi:readStackResourceOutputs", {
-    stackName,
-  })) as { outputs?: Record<string, StoredResource> };
-  return outputs;
 }
 
 /** The cloud's Kubernetes objects, without those of the program around it. */

@@ -1,4 +1,3 @@
-import * as pulumi from "@pulumi/pulumi";
 import { UserError } from "../../lib/error";
 import type { KubeObject } from "../chart";
 import { describe, groupOf } from "../chart/object";
@@ -174,28 +173,5 @@ export function checkChange(before: KubeObject, after: KubeObject, fixed: FixedV
 
 const kindOf = (object: { apiVersion: string; kind: string }) => `${groupOf(object)}/${object.kind}`;
 
-/**
- * Has Pulumi check every change of such an object before it makes it, and in previews. It compares with what it applied
- * last, so that no cluster is needed. Once per program, on the component that all objects are children of.
- *
- * @param fixedVolumes of the cluster, where there is one
- * @param unrecorded the version of an object that a killed update applied, which the state lacks
- */
-export function refuseImpossibleChanges(
-  fixedVolumes: () => Promise<FixedVolumes>,
-  unrecorded: (object: KubeObject) => Promise<KubeObject | undefined> = async () => undefined,
-): pulumi.ResourceTransformation {
-  const hook = new pulumi.ResourceHook(
-    "what-cannot-change",
-    async ({ oldInputs, newInputs }) => {
-      const recorded = oldInputs as KubeObject;
-      checkChange((await unrecorded(recorded)) ?? recorded, newInputs as KubeObject, await fixedVolumes());
-    },
-    { onDryRun: true },
-  );
-  return ({ type, props, opts }) => {
-    if (!type.startsWith("kubernetes:") || !(kindOf(props as KubeObject) in kinds)) return undefined;
-    const beforeUpdate = [...(opts.hooks?.beforeUpdate ?? []), hook];
-    return { props, opts: { ...opts, hooks: { ...opts.hooks, beforeUpdate } } };
-  };
-}
+/** Whether some changes of such an object are impossible. */
+export const hasLimits = (object: KubeObject): boolean => kindOf(object) in kinds;

@@ -1,6 +1,6 @@
 export { Cache, type CacheArgs } from "./cache";
 export { CertManager, type CertManagerArgs, certManagerVersion } from "./cert-manager";
-export { refuseImpossibleChanges } from "./changes";
+export { refuseImpossibleChanges } from "./change-guard";
 export { guardDatabasePasswords } from "./password-guard";
 export { Database, type DatabaseArgs } from "./database";
 export { DatabaseAccount } from "./database-account";

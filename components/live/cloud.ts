@@ -1,5 +1,5 @@
 import { find, type Kubectl, list, namespace } from "../../lib/kube/client";
-import type { KubeObject } from "../../lib/kube/objects";
+import { componentOf, isReady, type KubeObject, type Pod, serviceOf } from "../../lib/kube/objects";
 import { namespacesOf, shippedReleaseAnnotation } from "../infrastructure/namespace";
 
 /** A namespace that the cloud does not have lists nothing. */
@@ -22,15 +22,13 @@ export async function readServers(kubectl: Kubectl): Promise<KubeObject[]> {
   return (await Promise.all(kinds.map((kind) => list(kubectl, kind, "--show-managed-fields")))).flat();
 }
 
-/** Pods are many and long, so kubectl prints only the field. */
-export async function readImages(kubectl: Kubectl): Promise<string[]> {
-  const flags = [
-    "--field-selector=status.phase=Running",
-    "--output=jsonpath={.items[*].spec.containers[*].image}",
-  ];
-  const lists = await Promise.all(namespaces.map((flag) => kubectl(["get", "pods", flag, ...flags])));
-  return lists.flatMap((text) => text.match(/\S+/g) ?? []);
-}
+export const readPods = async (kubectl: Kubectl): Promise<Pod[]> =>
+  (await Promise.all(namespaces.map((flag) => list(kubectl, "pods", flag)))).flat();
+
+export const imagesIn = (pods: Pod[]): string[] =>
+  pods
+    .filter(({ status }) => status?.phase === "Running")
+    .flatMap(({ spec }) => spec.containers.map(({ image }) => image));
 
 /** A pod of one of OVN's databases. */
 export interface OvnReplica {
@@ -40,16 +38,7 @@ export interface OvnReplica {
   isReady: boolean;
 }
 
-export async function readOvnReplicas(kubectl: Kubectl): Promise<OvnReplica[]> {
-  const lines = await kubectl([
-    "get",
-    "pods",
-    "--selector=app.kubernetes.io/name=ovn,app.kubernetes.io/component in (nb,sb)",
-    '--output=jsonpath={range .items[*]}{.metadata.name} {.spec.nodeName} {.status.conditions[?(@.type=="Ready")].status}{"\\n"}{end}',
-  ]);
-  return [...lines.matchAll(/^(\S+) (\S*) (\S*)$/gm)].map(([, name, node, ready]) => ({
-    name: name!,
-    node: node!,
-    isReady: ready === "True",
-  }));
-}
+export const ovnReplicasIn = (pods: Pod[]): OvnReplica[] =>
+  pods
+    .filter((pod) => serviceOf(pod) === "ovn" && ["nb", "sb"].includes(componentOf(pod) ?? ""))
+    .map((pod) => ({ name: pod.metadata.name, node: pod.spec.nodeName ?? "", isReady: isReady(pod) }));

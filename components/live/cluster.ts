@@ -1,5 +1,5 @@
-import { type Kubectl, readJson } from "../../lib/kube/client";
-import { isDown, type KubeObject } from "../../lib/kube/objects";
+import { find, type Kubectl, list, readJson } from "../../lib/kube/client";
+import { isDown, isOurs, type KubeObject } from "../../lib/kube/objects";
 
 export async function readVersion(kubectl: Kubectl): Promise<{ major: number; minor: number }> {
   const { major, minor } = await readJson<{ major: string; minor: string }>(kubectl, [
@@ -24,21 +24,14 @@ export const mayManage = (kubectl: Kubectl): Promise<boolean> =>
 
 /** The Service `kubernetes` always has the cluster's primary IP family. It may be hidden from us, so it is not required. */
 export const readApiServiceIp = (kubectl: Kubectl): Promise<string> =>
-  kubectl(["get", "service/kubernetes", "--namespace=default", "--output=jsonpath={.spec.clusterIP}"]).catch(
+  list(kubectl, "services", "--namespace=default", "--field-selector=metadata.name=kubernetes").then(
+    ([service]) => service?.spec.clusterIP ?? "",
     () => "",
   );
 
 export async function readPrometheusOperator(kubectl: Kubectl): Promise<"ours" | "another" | undefined> {
-  const output = "--output=jsonpath=of {.metadata.labels.app\\.kubernetes\\.io/part-of}";
-  const found = await kubectl([
-    "get",
-    "crd",
-    "prometheuses.monitoring.coreos.com",
-    "--ignore-not-found",
-    output,
-  ]);
-  if (found === "") return undefined;
-  return found === "of genestack" ? "ours" : "another";
+  const crd = await find(kubectl, "crds", "prometheuses.monitoring.coreos.com");
+  return crd && (isOurs(crd) ? "ours" : "another");
 }
 
 /** A kubelet is reached through the API server, which may hang on it. */
@@ -58,12 +51,10 @@ export async function readClusterDomains(kubectl: Kubectl, nodes: Promise<KubeOb
   const found = await Promise.all([
     ofKubelet().catch(() => []),
     // Distributions name the ConfigMap differently.
-    kubectl([
-      "get",
-      "configmaps",
-      "--namespace=kube-system",
-      "--output=jsonpath={.items[*].data.Corefile}",
-    ]).then(zonesOf, () => []),
+    list(kubectl, "configmaps", "--namespace=kube-system").then(
+      (configMaps) => configMaps.flatMap(({ data }) => zonesOf(data?.Corefile ?? "")),
+      () => [],
+    ),
   ]);
   return [...new Set(found.flat().map((domain) => domain.replace(/\.$/, "")))];
 }

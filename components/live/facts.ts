@@ -1,11 +1,11 @@
 import { type Kubectl, list, namespace } from "../../lib/kube/client";
-import { hasReason } from "../../lib/kube/error";
-import { type CronJob, type KubeObject, ours } from "../../lib/kube/objects";
+import { type CronJob, type KubeObject, ours, type Pod } from "../../lib/kube/objects";
 import { certManagerApi, readCertManagers, readIssuers, readPendingCertificates } from "./cert-manager";
 import {
+  imagesIn,
   type OvnReplica,
-  readImages,
-  readOvnReplicas,
+  ovnReplicasIn,
+  readPods,
   readServers,
   readShippedRelease,
   readWorkloads,
@@ -25,7 +25,7 @@ import {
   readSiteGateway,
   type SiteGateway,
 } from "./gateway";
-import { isMigration, type Migration, migrationsOf, withDeletedMigrations } from "./migrations";
+import { allMigrations, isMigration, type Migration, readRecordedMigrations } from "./migrations";
 import { type NetworkPlugin, networkPluginOf, readKubeOvnControllers } from "./network-plugin";
 import { readSecrets, type Secrets } from "./secrets";
 
@@ -82,22 +82,19 @@ export interface Facts {
   cronJobs: CronJob[];
   /** The Roles of the cloud's pods, each named after its ServiceAccount. */
   roles: KubeObject[];
+  pods: Pod[];
   /** The images that the cloud's pods run. */
   images: string[];
   ovnReplicas: OvnReplica[];
+  recordedMigrations: Migration[];
+  /** Also those that have not finished. */
   migrations: Migration[];
 }
 
 export type Live = { [Name in keyof Facts]: () => Promise<Facts[Name]> };
 
 /** Reads each fact once, when it is first asked for. */
-export function liveCloud(once: Kubectl): Live {
-  // A busy API server may fail one of many requests.
-  const kubectl: Kubectl = (args, options) =>
-    once(args, options).catch((error: unknown) => {
-      if (hasReason(error, "Other") && args[0] === "get") return once(args, options);
-      throw error;
-    });
+export function liveCloud(kubectl: Kubectl): Live {
   const ifServed = async <Value>(group: string, read: (kubectl: Kubectl) => Promise<Value>) =>
     (await live.apis()).includes(group) ? read(kubectl) : undefined;
   const allDaemonSets = lazy(() => list(kubectl, "daemonsets", "--all-namespaces", "--show-managed-fields"));
@@ -138,11 +135,17 @@ export function liveCloud(once: Kubectl): Live {
     jobs: lazy(() => list(kubectl, "jobs", ours)),
     cronJobs: lazy(() => list(kubectl, "cronjobs", ours, "--show-managed-fields")),
     roles: lazy(() => list(kubectl, "roles", ours)),
-    images: lazy(() => readImages(kubectl)),
-    ovnReplicas: lazy(() => readOvnReplicas(kubectl)),
+    pods: lazy(() => readPods(kubectl)),
+    images: async () => imagesIn(await live.pods()),
+    ovnReplicas: async () => ovnReplicasIn(await live.pods()),
+    recordedMigrations: lazy(() => readRecordedMigrations(kubectl)),
     migrations: async () => {
-      const [jobs, workloads] = await Promise.all([live.jobs(), live.workloads()]);
-      return withDeletedMigrations(migrationsOf(jobs.filter(isMigration)), workloads);
+      const [recorded, jobs, workloads] = await Promise.all([
+        live.recordedMigrations(),
+        live.jobs(),
+        live.workloads(),
+      ]);
+      return allMigrations(recorded, jobs.filter(isMigration), workloads);
     },
   };
   return live;

@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from "node:util";
+import { type Kubectl, list } from "../../lib/kube/client";
 import { componentOf, type KubeObject, lastApplied, oursWith, serviceOf } from "../../lib/kube/objects";
 
 /** Which release has brought a service's tables to what it reads, and when: 20261222T093000Z. */
@@ -8,6 +10,40 @@ export interface Migration {
   ended: string;
   /** It failed or still runs, and may have changed a part of the schema. */
   unfinished?: true;
+}
+
+export const compactTime = (time: string): string => time.replace(/[-:]|\.\d+/g, "");
+
+/** An annotation of a service's Database objects records its last finished migration, as `RELEASE ENDED`. */
+const MIGRATED = "genestack.io/migrated";
+const databases = "databases.k8s.mariadb.com";
+
+export async function readRecordedMigrations(kubectl: Kubectl): Promise<Migration[]> {
+  return (await list(kubectl, databases)).flatMap((database) => {
+    const [release, ended] = database.metadata.annotations?.[MIGRATED]?.split(" ") ?? [];
+    return release && ended ? { service: serviceOf(database)!, release, ended } : [];
+  });
+}
+
+/** @param recorded from `readRecordedMigrations` */
+export async function recordMigration(
+  migration: Migration,
+  recorded: Migration[],
+  kubectl: Kubectl,
+): Promise<void> {
+  if (recorded.some((one) => isDeepStrictEqual(one, migration))) return;
+  const { service, release, ended } = migration;
+  const selector = `--selector=app.kubernetes.io/name=${service}`;
+  await kubectl(["annotate", "--overwrite", databases, selector, `${MIGRATED}=${release} ${ended}`]);
+}
+
+/**
+ * The records, and what they may lack: the Jobs of an update that has not ended well, and a cloud from before the records.
+ *
+ * @param objects include the services' APIs
+ */
+export function allMigrations(recorded: Migration[], jobs: KubeObject[], objects: KubeObject[]): Migration[] {
+  return withDeletedMigrations([...recorded, ...migrationsOf(jobs)], objects);
 }
 
 /** Components of the Jobs that migrate a database schema. Nova migrates its API database first. */
@@ -47,7 +83,7 @@ export const migrationsOf = (jobs: KubeObject[]): Migration[] =>
     const migration = {
       service: serviceOf(job)!,
       release,
-      ended: (completed ?? createdAt(job)).replace(/[-:]/g, ""),
+      ended: compactTime(completed ?? createdAt(job)),
     };
     return [completed ? migration : { ...migration, unfinished: true }];
   });
@@ -56,12 +92,12 @@ export const migrationsOf = (jobs: KubeObject[]): Migration[] =>
 export const isApi = (object: KubeObject): boolean =>
   object.kind === "Deployment" && componentOf(object) === "api";
 
-/** Adds the migrations whose Jobs somebody has deleted, such as a cleanup controller. */
+/** Adds the migrations that have no record yet, and whose Jobs somebody has deleted, such as a cleanup controller. */
 export function withDeletedMigrations(known: Migration[], objects: KubeObject[]): Migration[] {
   const deleted = objects.filter(isApi).flatMap((api): Migration[] => {
     const [service, release, applied] = [serviceOf(api)!, releaseOfJob(api), lastApplied(api)];
     if (!release || !applied || known.some((one) => one.service === service && !one.unfinished)) return [];
-    return [{ service, release, ended: applied.replace(/[-:]/g, "") }];
+    return [{ service, release, ended: compactTime(applied) }];
   });
   return [...known, ...deleted];
 }

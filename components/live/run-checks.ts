@@ -20,8 +20,11 @@ export interface Report {
   notRun: NotRun[];
 }
 
-/** `genestack check` names a file in it. A preview writes its Report there, and stops. */
+/** `genestack check` names a file in it. The program writes its Report there. */
 export const reportVariable = "GENESTACK_CHECK_REPORT";
+
+/** How the program refuses an update for the findings of its Report. */
+export const failsChecks = "the update fails its checks";
 
 const programInputs: readonly Input[] = ["rendered", "isTransformed", "recorded"];
 

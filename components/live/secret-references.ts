@@ -35,6 +35,14 @@ export function secretReferences(value: unknown): SecretReference[] {
   return [{ secret, keys }];
 }
 
+/** The checks ask for each Secret in turn. */
+const known = new WeakMap<KubeObject, SecretReference[]>();
+
+function referencesOf(object: KubeObject): SecretReference[] {
+  if (!known.has(object)) known.set(object, secretReferences(podSpec(object)));
+  return known.get(object)!;
+}
+
 /** Those of the objects whose pods need the Secret. */
 export const readersOf = (name: string, objects: KubeObject[]): KubeObject[] =>
-  objects.filter((object) => secretReferences(podSpec(object)).some(({ secret }) => secret === name));
+  objects.filter((object) => referencesOf(object).some(({ secret }) => secret === name));

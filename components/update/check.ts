@@ -4,6 +4,7 @@ import { UserError } from "../../lib/error";
 import type { Spec } from "../../settings/footprints";
 import { checksFor } from "../checks";
 import {
+  failsChecks,
   type NotRun,
   reportVariable,
   runChecks,
@@ -21,10 +22,7 @@ import {
 export async function checkUpdate(spec: Spec, sources: Sources, isPrepared: boolean): Promise<void> {
   const report = await runChecks(checksFor(spec.settings), sources, spec);
   const reportFile = process.env[reportVariable];
-  if (reportFile) {
-    writeFileSync(reportFile, JSON.stringify(report));
-    throw new UserError(`${reportVariable} is set, so only the checks were run`);
-  }
+  if (reportFile) writeFileSync(reportFile, JSON.stringify(report));
   const { findings, advice, notRun } = report;
   for (const finding of advice) void pulumi.log.warn(textOfFinding(finding));
   reportNotRun(notRun);
@@ -34,8 +32,7 @@ export async function checkUpdate(spec: Spec, sources: Sources, isPrepared: bool
     ({ blocks }) =>
       blocks === "every update" || (isPrepared && blocks === (isFirst ? "a first update" : "a later update")),
   );
-  if (blocking.length > 0)
-    throw new UserError("the update fails its checks", { why: textOfFindings(blocking) });
+  if (blocking.length > 0) throw new UserError(failsChecks, { why: textOfFindings(blocking) });
   // A cloud that runs has been told.
   const warnings = findings.filter(({ warnsAlways }) => isFirst || warnsAlways);
   if (warnings.length > 0) void pulumi.log.warn(`some requirements are not met: ${textOfFindings(warnings)}`);

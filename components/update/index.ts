@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { deferred } from "../../lib/deferred";
-import { connect } from "../../lib/kube/client";
 import type { KubeObject } from "../../lib/kube/objects";
+import { connectReader } from "../../lib/kube/reader";
 import type { Spec } from "../../settings/footprints";
 import { failUpdate } from "../chart/fail-update";
 import { awaitRollouts } from "../chart/rollout";
@@ -9,13 +9,14 @@ import type { Sources } from "../live/run-checks";
 import { fixedVolumes } from "../checks/storage";
 import { bindCluster, type Target } from "../cluster/bind";
 import { awaitDependencies } from "../cluster/dependencies";
-import { refuseImpossibleChanges } from "../infrastructure/changes";
+import { refuseImpossibleChanges } from "../infrastructure/change-guard";
 import { guardDatabasePasswords } from "../infrastructure/password-guard";
 import { type Facts, type Live, liveCloud } from "../live/facts";
 import { checkUpdate } from "./check";
 import { keepJournal } from "./journal";
 import { lockForUpdate } from "./lock";
 import { revertManualChanges } from "./manual-changes";
+import { recordMigrations } from "./record-migrations";
 import { awaitRunningJobs } from "./running-jobs";
 import { type Handover, handOverNodes, resumeAgents } from "./superseded-agents";
 import { rerunSupersededJobs } from "./superseded-jobs";
@@ -24,7 +25,14 @@ import { type Objects, reapplyUnrecordedChanges, unrecordedVersion } from "./unr
 /** The cluster as it was before the update. */
 type Before = Pick<
   Facts,
-  "nodes" | "claims" | "storageClasses" | "workloads" | "daemonSets" | "servers" | "jobs"
+  | "nodes"
+  | "claims"
+  | "storageClasses"
+  | "workloads"
+  | "daemonSets"
+  | "servers"
+  | "jobs"
+  | "recordedMigrations"
 > &
   Handover;
 
@@ -40,7 +48,8 @@ export interface Update {
   guards: pulumi.ResourceTransformation[];
   /** They make up for an earlier update that failed or was killed, and for changes by hand. */
   recoveries: pulumi.ResourceTransformation[];
-  journal: pulumi.ResourceTransformation;
+  /** They write down what the update has done. */
+  records: pulumi.ResourceTransformation[];
   /** The cloud calls it once it has declared its components, with the objects of its services. */
   setRendered: (objects: Promise<KubeObject[]>) => void;
 }
@@ -80,7 +89,7 @@ export function beginUpdate(name: string, spec: Spec, opts: pulumi.ComponentReso
       reapplyUnrecordedChanges(objects),
       revertManualChanges(flags),
     ],
-    journal: keepJournal(target),
+    records: [keepJournal(target), recordMigrations(spec.settings, before)],
     setRendered: (objects) => rendering.resolve({ objects }),
   };
 }
@@ -97,7 +106,7 @@ async function prepare(
     target,
     awaitDependencies(name, opts),
   ]);
-  const live = isReachable ? liveCloud(connect(flags)) : undefined;
+  const live = isReachable ? liveCloud(connectReader(flags)) : undefined;
   const { transformations = [], transforms = [] } = opts;
   const sources: Sources = {
     ...live,
@@ -126,6 +135,7 @@ async function readBefore(live: Live, rendered: KubeObject[]): Promise<Before> {
     daemonSets: await live.daemonSets(),
     servers: await live.servers(),
     jobs: await live.jobs(),
+    recordedMigrations: await live.recordedMigrations(),
     rendered,
   };
 }

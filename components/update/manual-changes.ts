@@ -5,7 +5,7 @@ import { managersOf } from "../../lib/kube/managed-fields";
 import { type KubeObject, referenceTo } from "../../lib/kube/objects";
 import { retrySeconds, withRetries } from "../../lib/kube/retry";
 import type { KubernetesResource } from "../chart/register";
-import { awaitReplacedPods, delayDependents } from "../chart/rollout";
+import { awaitReplacedPods, delayDependents, valueOf } from "../chart/rollout";
 import { isManual, manualChanges, watchedKinds } from "../live/manual-changes";
 
 /**
@@ -34,10 +34,6 @@ export function revertManualChanges(flags: () => Promise<string[]>): pulumi.Reso
     return undefined;
   };
 }
-
-/** Unlike `apply`, it also settles for an unknown value. The SDK's types omit it. */
-const valueOf = <Value>(output: pulumi.Output<Value>): Promise<Value | undefined> =>
-  (output as unknown as { promise: () => Promise<Value> }).promise();
 
 /** Returns the paths of the reverted fields. */
 async function revert(

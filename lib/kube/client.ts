@@ -1,6 +1,6 @@
 import { attempt, type RunOptions } from "../run";
-import { pinnedContext, withContext } from "./context";
-import { errorOf, hasReason, KubeError, unreachable } from "./error";
+import { type Context, pinnedContext, withContext } from "./context";
+import { errorOf, hasReason, KubeError, noAnswer } from "./error";
 import type { Kinds } from "./objects";
 
 /* The only way to the cluster. It runs kubectl, which supports every authentication method that a kubeconfig can name. */
@@ -14,6 +14,12 @@ export type Kubectl = (args: string[], options?: RunOptions) => Promise<string>;
 /** A credential plugin runs within the timeout of the first request. */
 const secondsWithPlugin = 30;
 
+/** In seconds; undefined for a call without a limit. */
+export function timeoutOf({ hasPlugin }: Context, options?: RunOptions): number | undefined {
+  const { timeout } = { timeout: 60, ...options };
+  return timeout && hasPlugin ? Math.max(timeout, secondsWithPlugin) : timeout;
+}
+
 /** @param flags select the cluster. Default: the current context of KUBECONFIG. */
 export function connect(flags: string[] = []): Kubectl {
   return async (args, options) => {
@@ -22,11 +28,10 @@ export function connect(flags: string[] = []): Kubectl {
     const noPrompt = args[0] === "delete" ? ["--interactive=false"] : [];
     const command = [...withContext(flags, context), `--namespace=${namespace}`, ...args, ...noPrompt];
     // Not --request-timeout, with which kubectl ignores a pod's service account.
-    const { timeout: asked } = { timeout: 60, ...options };
-    const timeout = asked && context.hasPlugin ? Math.max(asked, secondsWithPlugin) : asked;
+    const timeout = timeoutOf(context, options);
     const { code, stdout, stderr } = await attempt("kubectl", command, { ...options, timeout });
     if (code === 0) return stdout;
-    if (stderr.endsWith("SIGKILL")) throw unreachable(`kubectl got no answer within ${timeout} s`);
+    if (stderr.endsWith("SIGKILL")) throw noAnswer(timeout);
     throw errorOf(args.slice(0, 2).join(" "), stderr, stdout);
   };
 }

@@ -32,6 +32,9 @@ export const unreachable = (
   remedy = "check KUBECONFIG, and the output of `kubectl get nodes`",
 ): KubeError => new KubeError("Unreachable", "the cluster cannot be read", { why, remedy });
 
+export const noAnswer = (seconds: number | undefined): KubeError =>
+  unreachable(`kubectl got no answer within ${seconds} s`);
+
 /** @param command such as `get pods` */
 export function errorOf(command: string, stderr: string, stdout: string): KubeError {
   const [reason = "Other"] = Object.entries(reasons).find(([, pattern]) => pattern.test(stderr)) ?? [];

@@ -176,7 +176,7 @@ test("pulumi destroy deletes nothing in another cluster that has objects of the 
 test("Cloud uses the caller's provider and dependsOn, whatever KUBECONFIG says", async () => {
   const own = join(folder, "own");
   mkdirSync(own);
-  for (const name of ["node_modules", "package.json", "tsconfig.json"])
+  for (const name of ["node_modules", "package.json", "tsconfig.json", "lib"])
     symlinkSync(join(current, name), join(own, name));
   writeFileSync(join(own, "Pulumi.yaml"), plainProject);
   writeFileSync(

@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { readRecordedMigrations } from "../../components/live/migrations";
+import { connect } from "../../lib/kube/client";
 import { parse } from "yaml";
 import { buildImages } from "../../images";
 import { attempt, run } from "../../lib/run";
@@ -110,15 +112,22 @@ test("It is taken back by one command, with what was written since", async () =>
   for (const kind of kinds) assert.ok((await names(kind)).includes("first"), kind);
 });
 
+const recordsOf = async (service: string) =>
+  (await readRecordedMigrations(connect()))
+    .filter((one) => one.service === service)
+    .map(({ release }) => release);
+
 test("An upgrade that has changed tables is taken back with the data of before", async () => {
   const before = await names("user");
   revert = await upgrade(["neutron"]);
   await make("second");
+  assert.deepEqual(await recordsOf("neutron"), ["2025.1"]);
 
   const output = await revert();
 
   assert.match(output, /release of neutron: 2025\.1 -> 2024\.1\n.*data of \S+ .*before an update/s);
   assert.deepEqual(await names("user"), before);
+  assert.deepEqual(await recordsOf("neutron"), ["2024.1"]);
   await make("second");
 });
 

@@ -38,6 +38,9 @@ export async function startApiServer(folder: string, certificates?: string): Pro
       "advertise-address": "192.0.2.1",
       "endpoint-reconciler-type": "none",
       "secure-port": "26443",
+      "allow-privileged": "true",
+      // No pod could answer.
+      "disable-admission-plugins": "MutatingAdmissionWebhook,ValidatingAdmissionWebhook",
       "service-cluster-ip-range": "10.96.0.0/16",
       "tls-cert-file": join(pki, "apiserver.crt"),
       "tls-private-key-file": join(pki, "apiserver.key"),

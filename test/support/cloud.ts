@@ -5,6 +5,7 @@ import { stackYaml } from "../../cli/update/stack-file";
 import { rootSql } from "../../components/live/sql";
 import { connect } from "../../lib/kube/client";
 import { attempt, run, type RunResult } from "../../lib/run";
+import { assertCheckAgrees } from "./check-agrees";
 import { type Overlay, project } from "./preview";
 import { stackFolder } from "./stack-copy";
 
@@ -94,7 +95,9 @@ export async function pulumi(
   const file = parse(readFileSync(config, "utf8")) as { config: Overlay };
   writeFileSync(config, stackYaml({ ...file, config: { ...file.config, ...overlay } }));
   const all = [...args, "--stack", stack, "--config-file", config, "--non-interactive"];
-  return attempt("pulumi", all, { cwd: project, timeout: 900, line });
+  const result = await attempt("pulumi", all, { cwd: project, timeout: 900, line });
+  await assertCheckAgrees(result, config, stack);
+  return result;
 }
 
 /** `pulumi up` that must succeed; gives the counts of its changes, such as {same: 180, update: 1}. */

@@ -74,7 +74,7 @@ export const onCluster = (use: (cluster: Cluster) => Promise<void>) =>
         "Pulumi.yaml": plainProject,
         "index.ts": `import * as pulumi from "@pulumi/pulumi";\n${program}`,
       },
-      links: ["components", "lib", "settings", "releases", "charts", "test"],
+      links: ["components", "settings", "releases", "charts", "test"],
       kubeconfig: process.env.KUBECONFIG,
     },
     async (sandbox) => {

@@ -45,7 +45,7 @@ export async function inSandbox<T>(
 ): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), "genestack-sandbox-"));
   try {
-    for (const name of ["package.json", "tsconfig.json", "node_modules", ...links])
+    for (const name of ["package.json", "tsconfig.json", "node_modules", "lib", ...links])
       symlinkSync(join(project, name), join(folder, name));
     cpSync(join(project, "Pulumi.yaml"), join(folder, "Pulumi.yaml"));
     for (const [name, text] of Object.entries({ kubeconfig: stringify(unreachable), ...files }))

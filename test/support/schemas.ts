@@ -46,6 +46,8 @@ connection = ${url}
 connection = ${url}
 [storage:sqlalchemy]
 connection = ${url}
+[taskflow]
+connection = ${url}
 [indexer]
 url = ${url}
 [storage]

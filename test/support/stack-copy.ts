@@ -18,7 +18,7 @@ export function copyStackFiles(): void {
     const parent = join(project, ".genestack.tests");
     mkdirSync(parent, { recursive: true });
     stackFolder = mkdtempSync(join(parent, "stack-"));
-    for (const name of ["package.json", "tsconfig.json", "node_modules", "index.ts"])
+    for (const name of ["package.json", "tsconfig.json", "node_modules", "lib", "index.ts"])
       symlinkSync(join(project, name), join(stackFolder, name));
     process.once("exit", () => rmSync(stackFolder, { recursive: true }));
   }

@@ -20,6 +20,8 @@ test("Help and the quick commands start without the Pulumi SDK", async () => {
   const modules = [
     "commands",
     "check",
+    "plan",
+    "rollback/run",
     "status",
     "verify",
     "history",
@@ -32,6 +34,6 @@ test("Help and the quick commands start without the Pulumi SDK", async () => {
 });
 
 test("The check detects the SDK in a module that needs it", async () => {
-  const files = await pulumiFilesLoadedBy("components/cluster/deployed");
+  const files = await pulumiFilesLoadedBy("components/cluster/bind");
   assert.ok(files.includes(require.resolve("@pulumi/pulumi")));
 });

@@ -1,4 +1,4 @@
-import type { Kubectl } from "../../../lib/kube/client";
+import { type Kubectl, list } from "../../../lib/kube/client";
 import { firstOf, serviceOf } from "../../../lib/kube/objects";
 import type { Spec } from "../../../settings/footprints";
 import { services } from "../../../settings/services";
@@ -23,12 +23,8 @@ async function downServices(
   kubectl: Kubectl,
 ): Promise<Finding[]> {
   const selector = `--selector=app.kubernetes.io/name=${name}`;
-  const options = await kubectl([
-    "get",
-    "configmaps",
-    selector,
-    `--output=jsonpath={.items[*].data.${name}\\.conf}`,
-  ]);
+  const configMaps = await list(kubectl, "configmaps", selector);
+  const options = configMaps.map(({ data }) => data?.[`${name}.conf`]).join("\n");
   const [, downTime] = /^service_down_time = (\d+)$/m.exec(options) ?? [];
   const rows = (await rootSql(kubectl, heartbeats!.query(Number(downTime)), { timeout: 20 }))
     .split("\n")

@@ -15,14 +15,12 @@ const limit = 0.85;
 export const volumeSpace = defineCheck({
   id: "volume-space",
   ensures: "No volume is more than 85 % full",
-  needs: ["nodes", "kubectl"],
-  async run({ nodes, kubectl }) {
-    const output =
-      '--output=jsonpath={range .items[*]}{.spec.nodeName} {.spec.volumes[*].persistentVolumeClaim}{"\\n"}{end}';
-    const holders = (await kubectl(["get", "pods", output])).match(/^\S+(?= \S)/gm) ?? [];
-    const asked = nodes.filter(
-      (node) => isReady(node) && holders.some((name) => name === node.metadata.name),
-    );
+  needs: ["nodes", "pods", "kubectl"],
+  async run({ nodes, pods, kubectl }) {
+    const holders = pods
+      .filter(({ spec }) => spec.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim))
+      .map(({ spec }) => spec.nodeName);
+    const asked = nodes.filter((node) => isReady(node) && holders.includes(node.metadata.name));
     const summaries = await Promise.all(
       asked.map(({ metadata }) =>
         readJson<Summary>(kubectl, ["get", `--raw=/api/v1/nodes/${metadata.name}/proxy/stats/summary`], {

@@ -46,7 +46,7 @@ const good = {
     migrations: [],
     mayManage: true,
   },
-  kubectl: async () => "",
+  kubectl: async (args) => (args.includes("--ignore-not-found") ? "" : '{"items": []}'),
   domains: [],
   apiServiceIp: "",
   networkPlugin: undefined,

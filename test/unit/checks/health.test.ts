@@ -52,7 +52,7 @@ test("A cluster needs more than half of its members", async () => {
 test("Enabled services without a heartbeat are named, by the cloud's own service_down_time", async () => {
   const rows = ["a\tnova-compute\tenabled\t0", "b\tnova-compute\tdisabled\t0", "c\tnova-compute\tenabled\t1"];
   const kubectl = async ([verb], options) => {
-    if (verb === "get") return "[DEFAULT]\nservice_down_time = 180\n";
+    if (verb === "get") return answer([{ data: { "nova.conf": "[DEFAULT]\nservice_down_time = 180\n" } }])();
     assert.match(options.input, /INTERVAL 180 SECOND/);
     return rows.join("\n");
   };
@@ -84,10 +84,12 @@ test("Only the ready nodes that hold volumes are asked how full these are", asyn
     availableBytes: 100 - usedBytes,
   });
   const kubectl = async ([, what]) => {
-    if (what === "pods") return "control {}\nlost {}\ncompute \n";
     assert.match(what, /nodes\/control\//);
     return JSON.stringify({ pods: [{}, { volume: [volume("full", 90), volume("fine", 80), {}] }] });
   };
   const nodes = [node("control", "True"), node("lost", "Unknown"), node("compute", "True")];
-  assert.deepEqual(await whats(volumeSpace, { nodes, kubectl }), ["the volume full is 90 % full"]);
+  const pod = (nodeName, volumes) => ({ spec: { nodeName, volumes } });
+  const claim = { persistentVolumeClaim: {} };
+  const pods = [pod("control", [claim]), pod("lost", [claim]), pod("compute", [{}]), pod("compute")];
+  assert.deepEqual(await whats(volumeSpace, { nodes, pods, kubectl }), ["the volume full is 90 % full"]);
 });

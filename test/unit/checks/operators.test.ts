@@ -1,11 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { unwatchedWarnings } from "../../../components/checks/operators";
+import { errorOf } from "../../../lib/kube/error";
 import { textOf } from "../../support/checks";
 
 async function kubectl([, resource]) {
-  if (resource.startsWith("mariadbs.")) return "openstack shop shop wiki";
-  throw new Error("the server doesn't have a resource type");
+  if (resource.startsWith("mariadbs.")) {
+    const items = ["openstack", "shop", "shop", "wiki"].map((namespace) => ({ metadata: { namespace } }));
+    return JSON.stringify({ items });
+  }
+  throw errorOf("get", "the server doesn't have a resource type", "");
 }
 
 const warningsWith = (mariadbOperator: object) =>

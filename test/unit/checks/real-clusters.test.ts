@@ -153,12 +153,14 @@ test("a stack that patches tolerations in is warned, not refused", () => {
   );
 });
 
+const answer = async (...items) => JSON.stringify({ items });
+
 test("the cluster domain comes from the kubelet, or else from CoreDNS", async () => {
   const corefile =
     ".:53 {\n  # kubernetes old.example\n  kubernetes dns.example. in-addr.arpa ip6.arpa {\n  }\n}";
   const domains = (kubelet: () => Promise<string>) =>
     readClusterDomains(
-      ([, what]) => (what === "configmaps" ? Promise.resolve(corefile) : kubelet()),
+      ([, what]) => (what === "configmaps" ? answer({ data: { Corefile: corefile } }, {}) : kubelet()),
       Promise.resolve([node("a")]),
     );
   assert.deepEqual(await domains(async () => '{"kubeletconfig":{"clusterDomain":"k8s.example"}}'), [
@@ -182,8 +184,8 @@ test("another domain is refused, and an unknown one is not", () => {
 test("a cluster whose primary IP family is IPv6 is refused, and one that hides it is not", async () => {
   const blocksOn = async (kubectl) =>
     checkIpFamily({ apiServiceIp: await readApiServiceIp(kubectl) }).map(({ blocks }) => blocks);
-  assert.deepEqual(await blocksOn(async () => "fd00:10:96::1"), ["every update"]);
-  assert.deepEqual(await blocksOn(async () => "10.96.0.1"), []);
+  assert.deepEqual(await blocksOn(() => answer({ spec: { clusterIP: "fd00:10:96::1" } })), ["every update"]);
+  assert.deepEqual(await blocksOn(() => answer({ spec: { clusterIP: "10.96.0.1" } })), []);
   assert.deepEqual(await blocksOn(() => Promise.reject(new Error("Forbidden"))), []);
 });
 

@@ -173,7 +173,7 @@ async function interruptRestore() {
 
 test("Other commands report an unfinished restore, and the rerun continues it without a backup", async () => {
   await interruptRestore();
-  const { at } = JSON.parse(record()).restore;
+  const { at } = JSON.parse(JSON.parse(record()).data.restore).restore;
   assert.match((await run("backup", "list")).err, /is unfinished.*\n.*`genestack restore 20261222T011500Z`/);
   // By now the binary log has a newer backup, of the restored data.
   giveLines({ ...point, name: "20261223T000000Z" }, { ...point, origin: "namespace-1" });

@@ -88,7 +88,7 @@ const kubectl = `[ "$1 $2" = "--context=dfw --namespace=openstack" ] && shift 2 
 case "$*" in
   "get lease"*) exec sed "s/RENEWED/$$/" lease ;;
   "get configmap "*) exec cat record ;;
-  "apply "*) exec node -p 'JSON.parse(fs.readFileSync(0)).data.restore' >record ;;
+  "apply "*) exec cat >record ;;
   "delete configmap"*) exec true >record ;;
   "replace "*|"patch lease"*) printf '%s %s\\n' "$*" "$(cat)" >>locks; exit ;;
 esac
@@ -104,7 +104,7 @@ case "$*" in
   "get statefulsets"*) echo statefulset.apps/nova-conductor ;;
   "rollout status"*) . ./rollout ;;
   "get pods"*"--output=json") cat pods ;;
-  "get cronjobs --selector"*) echo '{"items": []}' ;;
+  "get cronjobs --selector"*|"get databases"*) echo '{"items": []}' ;;
   "get cronjob"*) cat cronjob ;;
   "get configmaps"*) ;;
   "get jobs"*) cat jobs ;;

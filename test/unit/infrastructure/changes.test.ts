@@ -3,7 +3,8 @@ import { test } from "node:test";
 import * as pulumi from "@pulumi/pulumi";
 import * as mocks from "@pulumi/pulumi/runtime/mocks";
 import { type KubeObject, registerObject, setFields } from "../../../components/chart";
-import { checkChange, refuseImpossibleChanges } from "../../../components/infrastructure/changes";
+import { refuseImpossibleChanges } from "../../../components/infrastructure/change-guard";
+import { checkChange } from "../../../components/infrastructure/changes";
 
 const object = (apiVersion: string, kind: string, spec: object) => ({
   apiVersion,
