@@ -140,8 +140,16 @@ const filesOf = (objects: KubeObject[]): Record<string, unknown> =>
   Object.fromEntries(
     objects
       .filter((object) => object.kind === "ConfigMap" && stableName(object) !== object.metadata.name)
-      .map((object) => [stableName(object), object.data]),
+      .map((object) => [stableName(object), withoutScripts(object)]),
   );
+
+/** No setting changes a service's scripts, which would be nine tenths of these files in the state. */
+function withoutScripts(configMap: KubeObject): unknown {
+  if (!stableName(configMap).endsWith("-programs")) return configMap.data;
+  return Object.fromEntries(
+    Object.entries(configMap.data ?? {}).filter(([file]) => !/\.(py|sh|lua|sql)$/.test(file)),
+  );
+}
 
 /** Whether what the chart deploys works only once this is ready. */
 function isNeeded({ object, after }: Step): boolean {

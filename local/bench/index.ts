@@ -14,16 +14,16 @@ import { measureLimits } from "./limits";
 import { measureRestore } from "./restore";
 import { measureScale } from "./scale";
 import { measureServices } from "./services";
+import { measureSizes } from "./sizes";
 import { measureUpdates } from "./updates";
 
 /** What is measured on `aio` after its first start, in order. */
 const onCloud = {
   idle: measureIdle,
-  updates: measureUpdates,
   restore: measureRestore,
   backup: measureBackup,
 };
-const usualParts = ["start", ...Object.keys(onCloud), "test"];
+const usualParts = ["start", ...Object.keys(onCloud), "updates", "sizes", "test"];
 const parts = [...usualParts, "limits", "scale"];
 
 /** The tests on `aio` that note durations. */
@@ -62,6 +62,8 @@ async function measureAio(figures: Figures, only: string[]): Promise<void> {
       for (const [part, measure] of Object.entries(onCloud))
         if (only.includes(part)) await measure(figures, env);
     });
+  if (only.includes("updates")) await measureUpdates(figures);
+  if (only.includes("sizes")) await measureSizes(figures);
   if (only.includes("test"))
     await withEmptyCluster(() =>
       timer(figures)("make test", () => run(".ci/run", [], { cwd: project, inherit: true })),

@@ -1,70 +1,86 @@
-import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { restartWorkloads } from "../../cli/restart";
-import type { KubeObject } from "../../components/chart/object";
-import { project, state } from "../../lib/paths";
+import { buildImages } from "../../images";
+import type { KubeObject } from "../../lib/kube/objects";
+import { state } from "../../lib/paths";
+import { step } from "../../lib/progress";
 import { run } from "../../lib/run";
-import { withBareProgram } from "./bare-program";
-import { type Figures, millisecondsOf, ratio, stackResources } from "./figures";
+import { imagesOf } from "../../settings/images";
+import { withEmptyCluster } from "../empty-cluster";
+import { exportCommit } from "../export-commit";
+import { startCluster } from "../node";
+import { stackSettings } from "../stack";
+import { prepareTools } from "../up";
+import { type Figures, millisecondsOf, ratio } from "./figures";
+import { linkCheckout, type Program, programIn } from "./program";
 
-type Environment = Record<string, string>;
+const released = "461eecef";
 
-const pulumi = (env: Environment, ...args: string[]): Promise<string> =>
-  run("pulumi", [...args, "--stack=aio", "--non-interactive"], { cwd: project, env });
+const option = { config: { "nova.conf": { DEFAULT: { long_rpc_timeout: "1900" } } } };
+const update = ["up", "--yes", "--skip-preview"];
 
-/** The status, a preview and two option changes on the running `aio`, each against a baseline in the same run. */
-export async function measureUpdates(figures: Figures, env: Environment): Promise<void> {
-  // Only the second update makes services depend on the backup Jobs, which costs a checkpoint for each.
-  await pulumi({ ...env, PULUMI_SKIP_CHECKPOINTS: "true" }, "up", "--yes", "--skip-preview");
-  await measureStatus(figures, env);
-  await measurePreview(figures, env);
-  // Cumulative, so that each update changes one option.
-  const options: Record<string, number> = {};
-  for (const [readers, option, value] of [
-    ["nova-compute", "cpu_allocation_ratio", 8],
-    ["all of Nova", "long_rpc_timeout", 1900],
-  ] as const) {
-    options[option] = value;
-    figures.push([`option of ${readers} / kubectl restart`, await measureOption(options, env)]);
-  }
-}
-
-async function measureStatus(figures: Figures, env: Environment): Promise<void> {
-  const listing = ["get", "pods,deployments,statefulsets,daemonsets,jobs", "--all-namespaces"];
-  const own = await millisecondsOf(() => run(join(project, "cli", "genestack"), ["status"], { env }));
-  const baseline = await millisecondsOf(() => run("kubectl", listing, { env }));
-  figures.push(["genestack status / kubectl get of all workloads", ratio(own, baseline)]);
-}
-
-async function measurePreview(figures: Figures, env: Environment): Promise<void> {
-  const count = (await stackResources(env)).length;
-  await withBareProgram(count, env, async (previewBare) => {
-    const own = await millisecondsOf(() => pulumi(env, "preview", "--expect-no-changes"));
-    figures.push([
-      `no-change preview / ${count} empty ConfigMaps`,
-      ratio(own, await millisecondsOf(previewBare)),
-    ]);
+/** The everyday commands on `aio`, against the released program with the same stack file, and against kubectl. */
+export async function measureUpdates(figures: Figures): Promise<void> {
+  const baselines = await withProgram((folder) => exportCommit(released, folder), timeCommands);
+  await withProgram(linkCheckout, async (program) => {
+    for (const [what, time] of await timeCommands(program))
+      figures.push([`${what} / ${released}`, ratio(time, baselines.get(what)!)]);
+    await measureStatus(figures, program);
+    await measureOption(figures, program);
   });
 }
 
-async function measureOption(options: Record<string, number>, env: Environment): Promise<string> {
-  const folder = join(state, "bench");
-  mkdirSync(folder, { recursive: true });
-  const config = { "genestack:nova": { config: { "nova.conf": { DEFAULT: options } } } };
-  writeFileSync(join(folder, "Pulumi.aio.yaml"), JSON.stringify({ config }));
+/** On a cluster that has only the images. */
+const withProgram = <Result>(
+  write: (folder: string) => Promise<void> | void,
+  use: (program: Program) => Promise<Result>,
+): Promise<Result> =>
+  withEmptyCluster(async () => {
+    const env = await prepareTools();
+    await startCluster(await buildImages(imagesOf(await stackSettings({ name: "aio", env }))));
+    const folder = join(state, "bench");
+    await write(folder);
+    return use(programIn(folder, "aio", env));
+  });
+
+async function timeCommands({ pulumi, genestack, set }: Program): Promise<Map<string, number>> {
+  const times = new Map<string, number>();
+  const time = async (what: string, work: () => Promise<number>): Promise<unknown> =>
+    times.set(what, await step(what, work));
+  await time("first deployment", () => pulumi(...update));
+  await time("second update, no change", () => pulumi(...update));
+  await time("pulumi preview, no change", () => pulumi("preview"));
+  await time("genestack plan, no change", () => genestack("plan"));
+  await time("genestack check", () => genestack("check"));
+  set("nova", option);
+  await time("genestack plan, one option", () => genestack("plan"));
+  return times;
+}
+
+async function measureStatus(figures: Figures, { env, genestack }: Program): Promise<void> {
+  const listing = ["get", "pods,deployments,statefulsets,daemonsets,jobs", "--all-namespaces"];
+  // With --stack, it would read the state too.
+  const own = await millisecondsOf(() => run("genestack", ["status"], { env }));
+  const baseline = await millisecondsOf(() => run("kubectl", listing, { env }));
+  figures.push(["genestack status / kubectl get of all workloads", ratio(own, baseline)]);
+  for (const command of ["history", "versions"])
+    figures.push([`genestack ${command} / the same`, ratio(await genestack(command), baseline)]);
+}
+
+async function measureOption(figures: Figures, { env, pulumi, genestack }: Program): Promise<void> {
   const before = await podTemplates(env);
-  const update = await millisecondsOf(() =>
-    pulumi({ ...env, GENESTACK_OVERLAY: folder }, "up", "--yes", "--skip-preview"),
-  );
+  const applied = await step("update of one option", () => pulumi(...update));
   const rolled = [...(await podTemplates(env))].flatMap(([name, template]) =>
     template === before.get(name) ? [] : name,
   );
   const restart = await millisecondsOf(() => restartWorkloads(rolled, { env }));
-  return `${ratio(update, restart)}; workloads: ${rolled.length}`;
+  figures.push([`one Nova option / kubectl restart of ${rolled.length} workloads`, ratio(applied, restart)]);
+  const reverted = await step("its rollback", () => genestack("rollback", "2", "--yes"));
+  figures.push(["genestack rollback of it / its update", ratio(reverted, applied)]);
 }
 
 /** Workload, as `kind/name` -> its pod template, in JSON. */
-async function podTemplates(env: Environment): Promise<Map<string, string>> {
+async function podTemplates(env: Record<string, string>): Promise<Map<string, string>> {
   const args = ["get", "deployments,statefulsets,daemonsets", "--namespace=openstack", "--output=json"];
   const { items } = JSON.parse(await run("kubectl", args, { env })) as { items: KubeObject[] };
   return new Map(

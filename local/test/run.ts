@@ -11,6 +11,7 @@ import { execute } from "./execute";
 import { allFiles, type TestFile } from "./files";
 import { fixtures } from "./fixtures";
 import { levels } from "./levels";
+import { printPreviewCost, timedAfter } from "./preview-cost";
 import { type Result, summarize } from "./report";
 import { currentCommit, readResults, resultsTable, writeResults } from "./results";
 import { byFixture } from "./select";
@@ -37,6 +38,7 @@ export async function runFiles(files: TestFile[], minutes = Infinity, table = re
       results.set(file, result);
       record(file, result);
     });
+    if (group.some(({ name }) => name === timedAfter)) await printPreviewCost(env);
     if (group.some((file) => file.spoils && results.has(file))) await destroy();
   };
   for (const group of byFixture(files)) {

@@ -21,7 +21,8 @@ import { pki } from "../../local/node/pki";
 import { type ApiServer, startApiServer } from "../support/api-server";
 import { installedPulumi, startBareCluster } from "../support/bare-cluster";
 import { kubectl, make, startJob } from "../support/cloud";
-import { exportCommit, withOpenNetwork } from "../support/released";
+import { exportCommit } from "../../local/export-commit";
+import { withOpenNetwork } from "../support/released";
 import { plainProject } from "../support/sandbox";
 
 /* A stack belongs to one cluster. The tests follow one state, which the last release writes first. */

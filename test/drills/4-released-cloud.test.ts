@@ -7,6 +7,7 @@ import { project, state } from "../../lib/paths";
 import { run } from "../../lib/run";
 import { trustCloud } from "../../local/authorities";
 import { writeClouds } from "../../local/clouds";
+import { exportCommit } from "../../local/export-commit";
 import { prepareFirstServer } from "../../local/first-server";
 import { stackOutputs, stackSettings } from "../../local/stack";
 import { prepareTools } from "../../local/up";
@@ -24,7 +25,7 @@ import {
   ssh,
 } from "../support/instances";
 import { configure, genestack, skipCheckpoints, stackFile, storeSecret } from "../support/operator";
-import { exportCommit, withOpenNetwork } from "../support/released";
+import { withOpenNetwork } from "../support/released";
 import { copyStackFiles } from "../support/stack-copy";
 
 /* The ten default services as the program of 96358fd deploys them, with today's images. 4-takeover.test.ts has 8a40adf. */
