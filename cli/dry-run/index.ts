@@ -15,6 +15,8 @@ export interface DryRunOptions {
   configFile?: string;
   /** Further flags of `pulumi preview`. */
   flags?: string[];
+  /** Whether the API server is to validate the changed objects, which only the engine has it do. */
+  validates?: boolean;
   /** From `exportState`, if the caller needs it too. */
   state?: Promise<RunResult>;
   /** Of a command that handles interrupts itself. */
@@ -30,9 +32,9 @@ export const exportState = (stack: Stack): Promise<RunResult> =>
  * engine takes over for further flags, and for a program that does more than declare Kubernetes objects and passwords.
  */
 export async function dryRun(stack: Stack, options: DryRunOptions = {}): Promise<Outcome> {
-  const { configFile, flags = [], signal } = options;
+  const { configFile, flags = [], validates, signal } = options;
   const draft = configFile ? [`--config-file=${configFile}`] : [];
-  const answer = flags.length === 0 ? await evaluate(stack, draft, options.state) : undefined;
+  const answer = flags.length === 0 && !validates ? await evaluate(stack, draft, options.state) : undefined;
   signal?.throwIfAborted();
   if (answer && "steps" in answer) return answer;
   if (answer) console.error(`This takes longer, because it needs Pulumi's engine: ${answer.unsupported}.`);

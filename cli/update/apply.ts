@@ -27,6 +27,8 @@ export interface Change {
   baseline?: string;
   /** Whether the summary of `genestack plan` precedes the confirmation. */
   showsPlan?: boolean;
+  /** Whether it has objects that the API server has never accepted. */
+  isNew?: boolean;
   /** Runs after the confirmation, and may return how to undo it should the update never begin. */
   prepare?: () => Promise<(() => Promise<void>) | undefined>;
   /** The command that continues a failed update. Default: `pulumi up`. */
@@ -53,8 +55,8 @@ export const applyChange = (target: Target, change: Change, { yes, json }: Updat
       signal.throwIfAborted();
       console.error("Previewing the update...");
       const drafts = { planned, baseline: change.baseline };
-      const steps = await checkPreviews(stack, drafts, { flags, signal }).finally(() =>
-        signal.throwIfAborted(),
+      const steps = await checkPreviews(stack, drafts, { flags, validates: change.isNew, signal }).finally(
+        () => signal.throwIfAborted(),
       );
       if (change.showsPlan) console.log(textOf(target.stack, consequencesOf(differenceIn(steps))));
       if (!yes && !(await confirmChange(change.verb, target, signal))) return false;

@@ -1,5 +1,5 @@
 import { UserError } from "../../lib/error";
-import { dryRun, exportState } from "../dry-run";
+import { dryRun, type DryRunOptions, exportState } from "../dry-run";
 import type { Stack } from "../dry-run/stack";
 import { isChange, type Outcome, type Step } from "../dry-run/steps";
 import { restoreSetting, withDraft, withSetting } from "./stack-file";
@@ -21,16 +21,19 @@ const listedChanges = 20;
 export async function checkPreviews(
   stack: Stack,
   { planned, baseline }: Drafts,
-  options: { flags: string[]; signal: AbortSignal },
+  options: Pick<DryRunOptions, "flags" | "validates" | "signal">,
 ): Promise<Step[]> {
   const state = exportState(stack);
-  const preview = (text: string): Promise<Outcome> =>
-    withDraft(text, (configFile) => dryRun(stack, { ...options, configFile, state }));
+  const preview = (text: string, validates = false): Promise<Outcome> =>
+    withDraft(text, (configFile) => dryRun(stack, { ...options, configFile, validates, state }));
   const ofBaseline = baseline === undefined ? undefined : preview(baseline);
   // A request to restore cannot fail a preview, and each preview prolongs the outage.
   const onlyRestores = baseline !== undefined && withoutRestore(planned) === withoutRestore(baseline);
   const isCovered = onlyRestores && (await ofBaseline!).failure === undefined;
-  const [update, pending] = await Promise.all([isCovered ? ofBaseline! : preview(planned), ofBaseline]);
+  const [update, pending] = await Promise.all([
+    isCovered ? ofBaseline! : preview(planned, options.validates),
+    ofBaseline,
+  ]);
   if (update.failure !== undefined)
     throw new UserError("the preview failed", {
       why: update.failure,

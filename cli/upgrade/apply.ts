@@ -165,6 +165,7 @@ function deploy(
     edit: () => stage.file,
     baseline: options.allowChanges ? undefined : previous,
     showsPlan: true,
+    isNew: true,
     prepare: async () => void (await stage.before?.()),
     retry: `genestack upgrade ${release} --apply --stack ${target.stack}`,
   };

@@ -21,9 +21,10 @@ export function keepJournal(target: Promise<Target>): pulumi.ResourceTransformat
     if ((await target).urns?.includes(urn)) await record((kubectl) => add(kubectl, rotated, { rotated }));
   });
   return ({ resource, type, props, opts }) => {
-    // The first update has nowhere to write until then.
+    // The first update has nowhere to write until then. Nothing needs to wait for the entry.
     const isNamespace = type === "kubernetes:core/v1:Namespace" && props.metadata.name === namespace;
-    if (isNamespace && !pulumi.runtime.isDryRun()) delayDependents(resource, () => record(addUser));
+    if (isNamespace && !pulumi.runtime.isDryRun())
+      delayDependents(resource, async () => void record(addUser));
     if (!type.endsWith(":RandomPassword")) return undefined;
     const afterCreate = [...(opts.hooks?.afterCreate ?? []), hook];
     return { props, opts: { ...opts, hooks: { ...opts.hooks, afterCreate } } };
