@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { parse, stringify } from "yaml";
+import { parse, parseAllDocuments, stringify } from "yaml";
+import { undescribed } from "../components/infrastructure/undescribed";
 import { goModule } from "../images/tools/go";
 import { project } from "../lib/paths";
 import { step } from "../lib/progress";
@@ -35,8 +36,24 @@ export async function vendorCharts(): Promise<void> {
     const draft = join(vendor, `.${name}.new`);
     rmSync(draft, { recursive: true, force: true });
     mkdirSync(draft);
-    await step(`fetch chart ${name}`, () => fill(draft));
+    await step(`fetch chart ${name}`, async () => {
+      await fill(draft);
+      if (name.includes("-crds-")) dropDescriptions(draft);
+    });
     renameSync(draft, folder);
+  }
+}
+
+/** The program does not apply them, and would render ten times as much text in each run. */
+function dropDescriptions(folder: string): void {
+  const names = readdirSync(folder, { recursive: true, encoding: "utf8" });
+  for (const name of names.filter((name) => /^(crds|templates)\/.*\.yaml$/.test(name))) {
+    // Helm's conditions are lines of their own, around whole documents.
+    const parts = readFileSync(join(folder, name), "utf8").split(/^(\{\{.*\}\})$/m);
+    const documentsIn = (text: string): string[] =>
+      parseAllDocuments(text).map((document) => `---\n${JSON.stringify(undescribed(document.toJS()))}`);
+    const lines = parts.flatMap((part) => (part.startsWith("{{") ? part : documentsIn(part)));
+    writeFileSync(join(folder, name), `${lines.join("\n")}\n`);
   }
 }
 
@@ -89,6 +106,9 @@ const certManagerModule = () => goModule("images/go/gateway", "github.com/cert-m
 
 async function certManagerChart(folder: string): Promise<void> {
   copyWritable(join(await certManagerModule(), "deploy", "charts", "cert-manager"), folder);
+  // They are a chart of their own here, and Helm would parse them in each run.
+  for (const name of readdirSync(join(folder, "templates")))
+    if (name.startsWith("crd-")) rmSync(join(folder, "templates", name));
   rewriteChart(folder, { version: certManager, appVersion: `v${certManager}` });
 }
 

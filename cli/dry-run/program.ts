@@ -1,4 +1,5 @@
 /* The process in which a dry run evaluates the program. Its parent sends a Request, and then the exported state. */
+import { Module } from "node:module";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import sdk from "@pulumi/kubernetes/package.json";
@@ -30,6 +31,12 @@ function startProvider(): Promise<string> {
     throw new Error(`its plugin kubernetes ${sdk.version} is not installed yet`);
   });
 }
+
+// Only dynamic providers need these, which take half of the SDK's time to load.
+for (const name of ["codePaths", "serializeClosure"])
+  require.cache[require.resolve(`@pulumi/pulumi/runtime/closure/${name}`)] = Object.assign(new Module(name), {
+    loaded: true,
+  });
 
 // The provider starts, and the parent reads the stack, while the SDK loads.
 const [request, state] = [deferred<Request>(), deferred<string>()];

@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { HelmChart, type Json, type Patch, type Values } from "../chart";
 import { vendoredChart } from "./charts";
+import { undescribed } from "./undescribed";
 
 interface DefinitionsArgs {
   /** In charts/vendor. */
@@ -40,20 +41,3 @@ export const createDefinitions = (
 
 const isWithin = (group: string, shared: string | undefined) =>
   shared !== undefined && `.${group}`.endsWith(`.${shared}`);
-
-/** Fields of a schema that hold values, where `description` is a name like any other. */
-const values = ["default", "enum", "example"];
-
-/**
- * A schema without its descriptions: Pulumi writes its whole state before and after each step, with three copies of every
- * definition, which are half of it.
- */
-export function undescribed(schema: Json): Json {
-  if (Array.isArray(schema)) return schema.map(undescribed);
-  if (typeof schema !== "object" || schema === null) return schema;
-  return Object.fromEntries(
-    Object.entries(schema)
-      .filter(([key, value]) => key !== "description" || typeof value !== "string")
-      .map(([key, value]) => [key, values.includes(key) ? value : undescribed(value)]),
-  );
-}

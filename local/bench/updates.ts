@@ -1,3 +1,4 @@
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { restartWorkloads } from "../../cli/restart";
 import { buildImages } from "../../images";
@@ -21,13 +22,20 @@ const update = ["up", "--yes", "--skip-preview"];
 
 /** The everyday commands on `aio`, against the released program with the same stack file, and against kubectl. */
 export async function measureUpdates(figures: Figures): Promise<void> {
-  const baselines = await withProgram((folder) => exportCommit(released, folder), timeCommands);
+  const baselines = await withProgram(writeReleased, timeCommands);
   await withProgram(linkCheckout, async (program) => {
     for (const [what, time] of await timeCommands(program))
       figures.push([`${what} / ${released}`, ratio(time, baselines.get(what)!)]);
     await measureStatus(figures, program);
     await measureOption(figures, program);
   });
+}
+
+/** With the charts that it fetches itself. */
+async function writeReleased(folder: string): Promise<void> {
+  await exportCommit(released, folder);
+  rmSync(join(folder, "charts", "vendor"));
+  await run("node", ["--import=tsx", "local/main.ts", "charts"], { cwd: folder });
 }
 
 /** On a cluster that has only the images. */

@@ -28,7 +28,7 @@ const withoutEffect = {
 
 const changes = {
   "An option": { "genestack:nova": { config: { "nova.conf": { DEFAULT: { long_rpc_timeout: 1900 } } } } },
-  "A number of pods": { "genestack:heat": { replicas: 3 } },
+  "A number of pods": { "genestack:glance": { replicas: { min: 2, max: 3 } } },
   "Removed services": { "genestack:services": ["keystone", "glance", "placement", "barbican"] },
   Monitoring: { "genestack:monitoring": { enabled: true } },
   "A patch": { "genestack:placement": patch({ limits: { cpu: "2" } }) },

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { undescribed } from "../../../components/infrastructure/definitions";
+import { undescribed } from "../../../components/infrastructure/undescribed";
 
 test("A schema loses its descriptions, and nothing that is called description", () => {
   const property = { type: "string", default: { description: "kept" } };
