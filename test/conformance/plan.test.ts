@@ -64,7 +64,7 @@ function objectsIn({ steps }) {
 const distinct = (names) => [...new Set(names)].sort();
 
 test("genestack plan agrees with pulumi preview", (context) =>
-  withPodlessCloud("aio", deployed, async ({ folder, configure, genestack, pulumi, up }) => {
+  withPodlessCloud("aio", deployed, async ({ folder, configure, genestack, pulumi, setLogin }) => {
     const plan = async () => {
       const { code, stdout, stderr } = await genestack("plan", "--json");
       assert.equal(code, 0, stderr);
@@ -95,13 +95,8 @@ test("genestack plan agrees with pulumi preview", (context) =>
       });
 
     await context.test("A changed password is listed, and not shown", async () => {
-      const set = (key, value) =>
-        pulumi("config", "set", "--secret", "--path", `genestack:imageRegistryLogin.${key}`, value);
       configure();
-      await set("username", "puller");
-      await set("password", "first-password");
-      await up();
-      await set("password", "second-password");
+      await setLogin("password", "second-password");
       assert.match((await agreedObjects()).join(), /^Secret [\w-]+$/);
       assert.doesNotMatch((await plan()).stdout, /-password/);
     });

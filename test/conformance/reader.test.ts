@@ -73,5 +73,6 @@ test("Its proxy ends with a process that is killed", async (context) => {
   await eventually("the proxy's end", 10, async () => {
     assert.equal(await run("ls", [folder]), "");
     assert.equal((await attempt("pgrep", ["--full", `unix-socket=${folder}`])).stdout, "");
+    return true;
   });
 });

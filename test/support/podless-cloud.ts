@@ -35,34 +35,31 @@ async function fillSecrets(): Promise<void> {
     if (!data) await kubectl(["patch", "secret", metadata.name, '--patch={"stringData":{"key":"value"}}']);
 }
 
-/** Deploys a shipped stack file with further settings to the cluster of KUBECONFIG, for the time of `use`. */
+/** Deploys a shipped stack file with further settings and an encrypted one to the cluster of KUBECONFIG, for the time of `use`. */
 export function withPodlessCloud(stack: string, settings: object, use: (cloud) => Promise<void>) {
   const options = { files: { "index.ts": program }, kubeconfig: process.env.KUBECONFIG };
   return inSandbox(stack, options, async (sandbox) => {
     const { folder, env } = sandbox;
     const name = `Pulumi.${stack}.yaml`;
     const file = join(folder, name);
-    const shipped = parse(readFileSync(join(project, name), "utf8")).config;
-    const config = merge({ ...shipped, "genestack:skipChecks": skipChecks }, settings);
+    const setLogin = (key: string, value: string) =>
+      sandbox.pulumi("config", "set", "--secret", "--path", `genestack:imageRegistryLogin.${key}`, value);
+    await setLogin("username", "puller");
+    await setLogin("password", "first-password");
     const created = parse(readFileSync(file, "utf8"));
+    const shipped = parse(readFileSync(join(project, name), "utf8")).config;
+    const config = merge({ ...shipped, ...created.config, "genestack:skipChecks": skipChecks }, settings);
     const configure = (more = {}) =>
       writeFileSync(file, stackYaml({ ...created, config: merge(config, more) }));
     const genestack = (...args: string[]) =>
       attempt(join(project, "cli/genestack"), [...args, `--stack=${stack}`], { cwd: folder, env });
-    const up = async () => {
-      const { code, stdout, stderr } = await attempt(
-        "pulumi",
-        ["up", "--yes", "--skip-preview", `--stack=${stack}`],
-        {
-          cwd: folder,
-          env: { ...env, PULUMI_SKIP_CHECKPOINTS: "true" },
-        },
-      );
-      assert.equal(code, 0, stdout.slice(-6000) + stderr);
-    };
     configure();
-    await up();
+    const update = await attempt("pulumi", ["up", "--yes", "--skip-preview", `--stack=${stack}`], {
+      cwd: folder,
+      env: { ...env, PULUMI_SKIP_CHECKPOINTS: "true" },
+    });
+    assert.equal(update.code, 0, update.stdout.slice(-6000) + update.stderr);
     await fillSecrets();
-    await use({ ...sandbox, configure, genestack, up });
+    await use({ ...sandbox, configure, genestack, setLogin });
   });
 }

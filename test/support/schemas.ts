@@ -110,10 +110,12 @@ export function useSchemas(): void {
   before(async () => {
     server = await unpackImage("mariadb:11.8");
     const options = "--no-defaults --datadir=/tmp/data --user=mysql";
+    // The shell stays: a process that changes its user is not killed with its parent.
     const script = `mariadb-install-db ${options} --auth-root-authentication-method=normal --skip-test-db
-      exec mariadbd ${options} --socket=/tmp/socket --pid-file=/tmp/pid --bind-address=127.0.0.1 --port=${port} \\
+      mariadbd ${options} --socket=/tmp/socket --pid-file=/tmp/pid --bind-address=127.0.0.1 --port=${port} \\
         --debug-no-sync --innodb-flush-log-at-trx-commit=0 \\
-        --character-set-collations=utf8mb3=utf8mb3_general_ci,utf8mb4=utf8mb4_general_ci`;
+        --character-set-collations=utf8mb3=utf8mb3_general_ci,utf8mb4=utf8mb4_general_ci &
+      wait`;
     const child = spawn(...inRoot(server, script), { stdio: "ignore" });
     const exited = once(child, "exit");
     stop = () => (child.kill("SIGKILL"), exited);
