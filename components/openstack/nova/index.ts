@@ -120,6 +120,15 @@ const awaitPlacement = { placement: { command: untilListening("placement-api", a
 
 const pools = greenPool("database", "api_database");
 
+/**
+ * From 2026.1, a program sleeps for 160 s once its RPC server has finished its calls (`graceful_shutdown` of each manager), and
+ * is killed meanwhile. Only nova-compute has work that goes on without a call.
+ */
+const withoutPause = ({ release = "", config }: NovaSurroundings): EnvValues[] =>
+  release >= "2026.1" && config?.["nova.conf"]?.DEFAULT?.manager_shutdown_timeout === undefined
+    ? [{ name: "OS_DEFAULT__MANAGER_SHUTDOWN_TIMEOUT", value: "0" }]
+    : [];
+
 /** How users see the screens of their servers; Debian's noVNC and the original both have this page. */
 const novnc = { port: endpoints.novncproxy.port, page: "vnc_lite.html" };
 
@@ -222,14 +231,14 @@ export function nova(args: NovaSurroundings) {
         ...afterConductor,
       },
       conductor: consumer([`${environment}/bin/nova-conductor`], {
-        env: pools,
+        env: [...pools, ...withoutPause(args)],
         init: awaitPlacement,
         // The periodic tasks of the compute nodes, which never read cell0.
         replicaReads: { nova: "asynchronous" },
         caBundle: limits,
       }),
       scheduler: consumer(scheduler, {
-        env: pools,
+        env: [...pools, ...withoutPause(args)],
         init: awaitPlacement,
         files: ["nova.conf", schedulerFile],
         ...afterConductor,

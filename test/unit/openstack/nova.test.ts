@@ -76,6 +76,17 @@ test("databases, cells and then their tables are made one after the other, befor
     assert.ok(dependsOn.includes("Job/db-sync"), name);
 });
 
+test("From 2026.1, only nova-compute pauses before it exits, unless the stack sets the pause", () => {
+  const unpaused = (args) =>
+    Object.entries(valuesOf(args).workloads)
+      .filter(([, { env }]) => env?.some(({ name }) => name === "OS_DEFAULT__MANAGER_SHUTDOWN_TIMEOUT"))
+      .map(([name]) => name);
+  assert.deepEqual(unpaused({ release: "2026.1" }), ["conductor", "scheduler"]);
+  assert.deepEqual(unpaused({ release: "2025.2" }), []);
+  const config = { "nova.conf": { DEFAULT: { manager_shutdown_timeout: 30 } } };
+  assert.deepEqual(unpaused({ release: "2026.1", config }), []);
+});
+
 test("rows are migrated and hosts discovered when no older program runs any more", () => {
   for (const name of ["online-migrations", "discover-hosts", "flavors"])
     for (const running of ["DaemonSet/compute", "Deployment/api", "StatefulSet/conductor"])
