@@ -11,6 +11,7 @@ import { withEmptyCluster } from "../empty-cluster";
 import { exportCommit } from "../export-commit";
 import { startCluster } from "../node";
 import { stackSettings } from "../stack";
+import { referenceJob } from "../test/preview-cost";
 import { prepareTools } from "../up";
 import { type Figures, millisecondsOf, ratio } from "./figures";
 import { linkCheckout, type Program, programIn } from "./program";
@@ -57,6 +58,8 @@ async function timeCommands({ pulumi, genestack, set }: Program): Promise<Map<st
     times.set(what, await step(what, work));
   await time("first deployment", () => pulumi(...update));
   await time("second update, no change", () => pulumi(...update));
+  // Far from 1, its ratio says that the machine's speed has changed between the two programs.
+  await time("reference job", () => millisecondsOf(() => run("node", referenceJob)));
   await time("pulumi preview, no change", () => pulumi("preview"));
   await time("genestack plan, no change", () => genestack("plan"));
   await time("genestack check", () => genestack("check"));

@@ -6,9 +6,11 @@ import { run } from "../../lib/run";
 export const timedAfter = "test/e2e/1-verify.test.ts";
 
 /** Like a preview, it builds and walks many small objects. Changing it invalidates the ratio in docs/reference/measurements.md. */
-const reference = `
+const script = `
   const tree = (depth) => (depth === 0 ? "leaf" : Object.fromEntries([..."abcdef"].map((key) => [key, tree(depth - 1)])));
   for (let round = 0; round < 60; round++) JSON.parse(JSON.stringify(tree(7)));`;
+
+export const referenceJob = ["--eval", script];
 
 /** CPU seconds of a command and its descendants. */
 async function cpuSecondsOf(command: string[], env: Record<string, string>): Promise<number> {
@@ -24,7 +26,7 @@ export async function printPreviewCost(env: Record<string, string>): Promise<voi
     const preview = ["pulumi", "preview", "--stack=aio", "--non-interactive"];
     // The dependencies that a cloud's second update adds would each cost a checkpoint.
     const own = await cpuSecondsOf(preview, { ...env, PULUMI_SKIP_CHECKPOINTS: "true" });
-    const baseline = await cpuSecondsOf(["node", "--eval", reference], env);
+    const baseline = await cpuSecondsOf(["node", ...referenceJob], env);
     console.log(
       `\nCPU time of a preview / of the reference job: ${own.toFixed(1)} s / ${baseline.toFixed(1)} s = ${(own / baseline).toFixed(1)}`,
     );

@@ -113,7 +113,7 @@ export function useSchemas(): void {
     // The shell stays: a process that changes its user is not killed with its parent.
     const script = `mariadb-install-db ${options} --auth-root-authentication-method=normal --skip-test-db
       mariadbd ${options} --socket=/tmp/socket --pid-file=/tmp/pid --bind-address=127.0.0.1 --port=${port} \\
-        --debug-no-sync --innodb-flush-log-at-trx-commit=0 \\
+        --debug-no-sync --innodb-flush-log-at-trx-commit=0 --collation-server=utf8mb4_general_ci \\
         --character-set-collations=utf8mb3=utf8mb3_general_ci,utf8mb4=utf8mb4_general_ci &
       wait`;
     const child = spawn(...inRoot(server, script), { stdio: "ignore" });
