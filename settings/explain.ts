@@ -24,7 +24,8 @@ function explain(issue: z.core.$ZodIssue, input: unknown): string[] {
 
   const { type, value } = descend(schema, input, issue.path);
   const variant = type && intendedVariant(type, value);
-  const shown = value === undefined ? "is missing" : `is ${withoutCredentials(JSON.stringify(value))}`;
+  const shown =
+    value === undefined ? "is missing" : `is ${shortened(withoutCredentials(JSON.stringify(value)))}`;
   switch (issue.code) {
     case "unrecognized_keys": {
       const known = variant ? [...fieldsOf(variant).keys()] : [];
@@ -55,6 +56,8 @@ function explain(issue: z.core.$ZodIssue, input: unknown): string[] {
       return [`${key}: ${shown}, must be ${issue.message}${remedyFor(type, value)}`];
   }
 }
+
+const shortened = (text: string): string => (text.length > 200 ? `${text.slice(0, 197)}...` : text);
 
 const withoutCredentials = (text: string): string => text.replaceAll(/(?<=:\/\/)[^\s"]*@/g, "***@");
 

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
-import { parse, type ScalarTag, type Tags } from "yaml";
 import { messageOf, UserError } from "../lib/error";
 import { readTextFile } from "./text-file";
+import { parseStackFile } from "./yaml";
 
 /**
  * A cluster may need settings of its own over those of a stack: its registry, its address, sizes that its nodes hold.
@@ -43,7 +43,7 @@ const textOf = (value: unknown) => (typeof value === "string" ? value : JSON.str
 function read(file: string): Record<string, unknown> {
   let content: unknown;
   try {
-    content = parse(readTextFile(file).text, asPulumi);
+    content = parseStackFile(readTextFile(file).text);
   } catch (error) {
     throw new UserError(`${file} cannot be read`, {
       why: messageOf(error),
@@ -54,20 +54,6 @@ function read(file: string): Record<string, unknown> {
   if (isObject(config)) return config;
   throw new UserError(`${file} has no settings`, { remedy: "put them under config, as in a stack file" });
 }
-
-/** A zero in front makes a number octal, and `_` may stand between digits: gopkg.in/yaml.v3, resolve.go. */
-const integer: ScalarTag = {
-  default: true,
-  tag: "tag:yaml.org,2002:int",
-  test: /^[-+]?(0[0-7_]+|[1-9][0-9]*(_[0-9]+)+)$/,
-  resolve: (text) => {
-    const digits = text.replaceAll("_", "");
-    return parseInt(digits, /^[-+]?0/.test(digits) ? 8 : 10);
-  },
-};
-
-/** A file means what it would mean as a stack file, which Pulumi reads. */
-const asPulumi = { merge: true, customTags: (tags: Tags) => [integer, ...tags] };
 
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);

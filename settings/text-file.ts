@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { messageOf, UserError } from "../lib/error";
 
 /** A file that a person wrote, with whatever editor. */
@@ -8,6 +8,9 @@ export interface TextFile {
   /** Whether there was one, which some readers of the file refuse, such as oslo.config. */
   byteOrderMark: boolean;
 }
+
+/** Twice what the largest settings take. Parsing it takes about two seconds. */
+const maximumMiB = 2;
 
 /** What the first bytes say; without them it is UTF-8. */
 const byteOrderMarks = [
@@ -37,10 +40,13 @@ export function readTextFile(path: string): TextFile {
 
 function read(path: string): Buffer {
   try {
-    return readFileSync(path);
+    if (statSync(path).size <= maximumMiB * 2 ** 20) return readFileSync(path);
   } catch (error) {
     throw new UserError(`${path} cannot be read`, { why: messageOf(error) });
   }
+  throw new UserError(`${path} is larger than ${maximumMiB} MiB`, {
+    remedy: "check that it is the right file; see docs/configure/settings.md#size-limits",
+  });
 }
 
 function decode(content: Buffer, encoding: string): string | undefined {

@@ -39,9 +39,10 @@ export function addConfigCommands(program: CliCommand): void {
   config
     .command("check")
     .explain(
-      "Check configuration files, Helm values or a stack file",
+      "Check configuration files, policy files, Helm values or a stack file",
       "Validates option names and values in oslo.config files, and under `conf:` in the values of openstack-helm or Genestack,",
-      "also inside the resources of Flux and Argo CD. Exits with 1 if it finds an error.",
+      "also inside the resources of Flux and Argo CD, and the rules of a policy file. Renders a whole stack file, as a preview without a cluster does.",
+      "Exits with 1 if it finds an error, or nothing to check.",
       "Example: genestack config check /etc/nova/nova.conf --release 2025.1",
     )
     .argument("<file...>", "The files to check")

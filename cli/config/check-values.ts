@@ -1,9 +1,11 @@
+import { checkPolicies } from "../../releases/catalogue/check-policies";
 import { explainFile } from "../../releases/catalogue/unknown";
 import { UsageError } from "../command";
 import { type Checked, type CheckOptions, checkPart, type Part, type PlacedFinding } from "./check-part";
 import { chartLists, confSections, serviceOfValues, unlistedBackends } from "./conf-sections";
-import { mainFile, subjectOf } from "./known";
-import type { ChartValues } from "./values";
+import { mainFile, type Subject, subjectOf } from "./known";
+import { policyPath } from "./policies";
+import { type ChartValues, isTree, type Tree } from "./values";
 
 /** Checks the configuration files that openstack-helm makes of values. */
 export function checkValues(path: string, values: ChartValues, options: CheckOptions): Checked[] {
@@ -39,7 +41,9 @@ export function checkValues(path: string, values: ChartValues, options: CheckOpt
       options,
     );
   });
-  const note = `${source}: skipped, because these are not options of ${name}: ${others.join(", ")}`;
+  const policies = checkRules(source, subject, content);
+  const skipped = others.filter((path) => path !== policyPath || policies.length === 0);
+  const note = `${source}: skipped, because these are not options of ${name}: ${skipped.join(", ")}`;
   const unlisted = name === "cinder" ? unlistedBackends(content) : [];
   const findings = unlisted.map((group): PlacedFinding => ({
     severity: "warning",
@@ -49,7 +53,21 @@ export function checkValues(path: string, values: ChartValues, options: CheckOpt
     group,
     message: "takes effect only if [DEFAULT] enabled_backends lists it, here or in another values file",
   }));
-  return [...checked, { subject, options: 0, findings, notes: others.length > 0 ? [note] : [] }];
+  return [
+    ...checked,
+    ...policies,
+    { subject, options: 0, findings, notes: skipped.length > 0 ? [note] : [] },
+  ];
+}
+
+function checkRules(source: string, subject: Subject, { conf }: Tree): Checked[] {
+  const rules = isTree(conf) && isTree(conf.policy) ? Object.entries(conf.policy) : [];
+  if (rules.length === 0) return [];
+  const policies = Object.fromEntries(rules.map(([name, check]) => [name, String(check)]));
+  const findings = checkPolicies({ service: subject.known.service, release: subject.release, policies });
+  return [
+    { subject, options: rules.length, findings: findings.map((one) => ({ ...one, source })), notes: [] },
+  ];
 }
 
 const notRead = (place: Pick<Part, "source" | "subject" | "file">): Part => ({

@@ -6,9 +6,10 @@ import { type JsonOption, UsageError } from "../command";
 import { printJson } from "../output";
 import { type Checked, type CheckOptions, checkPart, type Part, type PlacedFinding } from "./check-part";
 import { checkValues } from "./check-values";
-import { fileMeant, mainFile, servicesReading, type Subject, subjectOf } from "./known";
+import { components, fileMeant, mainFile, servicesReading, type Subject, subjectOf } from "./known";
 import { readIni } from "./read-ini";
 import { checkStackFile, isStackFile } from "./stack-file";
+import { templateIn } from "./template";
 import { readValuesFile, type ValuesFile } from "./values";
 
 export async function check(paths: string[], options: CheckOptions & JsonOption): Promise<number> {
@@ -39,7 +40,16 @@ function summary(checked: Checked[], errors: number, warnings: number): string {
 }
 
 async function checkFile(path: string, options: CheckOptions): Promise<Checked[]> {
-  if (/\.ya?ml$/i.test(path)) return checkYaml(readValuesFile(path), options);
+  const given = /\.(ya?ml|json)$/i.test(path) ? readValuesFile(path) : undefined;
+  if (given && isStackFile(given.first)) return checkStackFile(path, given.first);
+  const checked = given ? checkYaml(given, options) : checkIni(path, options);
+  if (checked.some(({ options, findings }) => options > 0 || errorsOf(findings).length > 0)) return checked;
+  const message = "nothing in it was checked, because it sets no option that this command knows";
+  const finding = { severity: "error", service: "", file: basename(path), source: path, message } as const;
+  return [...checked, { options: 0, findings: [finding], notes: [] }];
+}
+
+function checkIni(path: string, options: CheckOptions): Checked[] {
   const { file, ...subject } = targetOf(path, options);
   if (file.endsWith(".py"))
     throw new UsageError(`${file} is a Python module, which this command cannot check`, {
@@ -56,9 +66,8 @@ async function checkFile(path: string, options: CheckOptions): Promise<Checked[]
   ];
 }
 
-async function checkYaml(given: ValuesFile, options: CheckOptions): Promise<Checked[]> {
-  const { path, first, values } = given;
-  if (isStackFile(first)) return checkStackFile(path, first);
+function checkYaml(given: ValuesFile, options: CheckOptions): Checked[] {
+  const { path, values } = given;
   const checked = values.flatMap((one) => checkValues(path, one, options));
   if (checked.length === 0) checked.push(checkOther(given, options));
   const service = checked[0]!.subject?.known.service ?? "";
@@ -89,14 +98,19 @@ function checkOther({ path, first }: ValuesFile, options: CheckOptions): Checked
 }
 
 /** Which file of which service it is: as the options say, by its name, or the service's main one. */
-function targetOf(path: string, { as, service, release }: CheckOptions): Subject & { file: string } {
-  if (as !== undefined) return fileMeant(as, { service, release });
+function targetOf(path: string, options: CheckOptions): Subject & { file: string } {
+  const { as, service = serviceOfProgram(basename(path)), release } = options;
+  if (as !== undefined) return fileMeant(as, { service: options.service, release });
   if (service === undefined) return fileMeant(path, { release });
   const subject = subjectOf(service, release);
   const files = subject.known.files(subject.release);
   const name = basename(path);
   return { ...subject, file: files.includes(name) ? name : mainFile(subject) };
 }
+
+/** Other deployments give each program a file, such as cinder-volume.conf. */
+const serviceOfProgram = (file: string): string | undefined =>
+  components.find((service) => file.startsWith(`${service}-`) && servicesReading(file).length === 0);
 
 function linesOf({ groups }: Ini): (finding: Finding) => number | undefined {
   return ({ group, option }) => {
@@ -106,4 +120,10 @@ function linesOf({ groups }: Ini): (finding: Finding) => number | undefined {
 }
 
 const brokenLines = ({ errors }: Ini): Part["findings"] =>
-  errors.map(({ line, message }) => ({ severity: "error", line, message: `the line ${message}` }));
+  errors.map(({ line, text, message }) => ({
+    severity: "error",
+    line,
+    message: templateIn(text)
+      ? "the line belongs to a template; render the file and check the result"
+      : `the line ${message}`,
+  }));

@@ -1,6 +1,8 @@
+import { messageOf } from "../../lib/error";
 import { catalogue } from "../../releases/catalogue/catalogue";
 import { releaseOf } from "../../releases/selection";
 import { type Component, versions } from "../../releases/versions";
+import { stackFolder } from "../stack";
 import type { Checked, PlacedFinding } from "./check-part";
 import { isTree, type Tree } from "./values";
 
@@ -14,10 +16,39 @@ export const isEncrypted = (value: unknown): boolean =>
 export const isStackFile = ({ config }: Tree): boolean =>
   isTree(config) && Object.keys(config).some((key) => key.startsWith(namespace));
 
-/** What the preview would say of the settings in a stack file, each by itself. */
+/** What a preview without a cluster would say of a stack file. */
 export async function checkStackFile(path: string, { config }: Tree): Promise<Checked[]> {
+  const each = await checkSettings(path, config as Tree);
+  if (each.some(({ findings }) => findings.length > 0)) return each;
+  const isWhole = ["footprint", "domain"].every((key) => (config as Tree)[`${namespace}${key}`]);
+  const whole = isWhole
+    ? await checkProgram(path)
+    : {
+        findings: [],
+        notes: [`${path}: without a footprint and a domain, each setting was checked only by itself`],
+      };
+  return [...each, { options: 0, ...whole }];
+}
+
+/** Settings that do not combine, and what only rendering shows, such as a patch that matches nothing. */
+async function checkProgram(path: string): Promise<Pick<Checked, "findings" | "notes">> {
+  const { outcomeFromNothing } = await import("../plan/preview");
+  const { failure, isRefused } = await outcomeFromNothing(stackFolder(), "check", { file: path }).catch(
+    (error: unknown) => ({ failure: messageOf(error), isRefused: false }),
+  );
+  if (failure === undefined) return { findings: [], notes: [] };
+  if (!isRefused)
+    return { findings: [], notes: [`${path}: each setting was checked only by itself, because ${failure}`] };
+  return {
+    findings: [{ severity: "error", service: "", file: "", source: path, message: failure }],
+    notes: [],
+  };
+}
+
+/** Each by itself. */
+async function checkSettings(path: string, config: Tree): Promise<Checked[]> {
   const { coerceSettings, wrongSettings } = await import("../../settings/read");
-  const given = Object.entries(config as Tree)
+  const given = Object.entries(config)
     .filter(([key, value]) => key.startsWith(namespace) && !isEncrypted(value))
     .map(([key, value]) => [key.slice(namespace.length), asPulumiHasIt(value)]);
   const input = coerceSettings(Object.fromEntries(given));

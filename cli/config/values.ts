@@ -1,3 +1,4 @@
+import { basename } from "node:path";
 import { UserError } from "../../lib/error";
 import { readTextFile } from "../../settings/text-file";
 import { components } from "./known";
@@ -38,6 +39,10 @@ export function readValuesFile(path: string): ValuesFile {
       remedy: "pass a Helm values file or a stack file",
     });
   const file = { path, first: isTree(first) ? first : {} };
+  if (isPolicyFile(path, file.first)) {
+    const content = { conf: { policy: first } };
+    return { ...file, values: [{ place: "", content, asHelm: content }], warnings };
+  }
   const { conf } = file.first;
   if (conf !== undefined && conf !== null && !isTree(conf))
     throw new UserError(`${path}: conf: is not a map`, {
@@ -53,6 +58,13 @@ export function readValuesFile(path: string): ValuesFile {
     values: found[top]!,
     warnings: unread ? [...warnings, { line: unread.line, message }] : warnings,
   };
+}
+
+/** A flat file of rules, as oslo.policy reads it and Kolla-Ansible keeps it. Most rules have a colon in their name. */
+function isPolicyFile(path: string, content: Tree): boolean {
+  const rules = Object.entries(content);
+  const isNamedSo = /polic/i.test(basename(path)) || rules.some(([name]) => name.includes(":"));
+  return isNamedSo && rules.length > 0 && rules.every(([, check]) => typeof check === "string");
 }
 
 /** Reads files of values and merges them as helm does: maps deep, lists and scalars replaced, null removes. */

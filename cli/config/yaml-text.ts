@@ -1,5 +1,6 @@
 import { type Document, isCollection, LineCounter, parseAllDocuments, type Scalar, visit } from "yaml";
 import { messageOf, UserError } from "../../lib/error";
+import { contentOf, duplicateKeys, parseOptions, problemOf } from "../../settings/yaml";
 import { helmScalar } from "./helm-scalar";
 import { templateIn } from "./template";
 
@@ -40,14 +41,14 @@ export function parseYaml(source: string, given: string): YamlText {
     });
   };
 
-  const documents = [...parseAllDocuments(text, { merge: true, lineCounter, prettyErrors: false })];
+  const documents = [...parseAllDocuments(text, { ...parseOptions, lineCounter, prettyErrors: false })];
   for (const document of documents) {
-    for (const { code, message, pos } of document.errors) {
-      const line = lineAt(pos[0]);
-      if (code !== "DUPLICATE_KEY") fail(line, message);
-      const [key] = /^[^:\n]+/.exec(text.slice(pos[0])) ?? [""];
-      warnings.push({ line, message: `duplicate key ${key.trim()}; only the last one counts` });
-    }
+    for (const error of document.errors) fail(lineAt(error.pos[0]), problemOf(error));
+    for (const { range, source } of duplicateKeys(document))
+      warnings.push({
+        line: lineAt(range?.[0]),
+        message: `duplicate key ${source}; only the last one counts`,
+      });
     visit(document, {
       Pair: (_, { key }) => {
         if (isCollection(key)) fail(lineAt(key.range?.[0]), "a map or a list cannot be a key");
@@ -56,9 +57,9 @@ export function parseYaml(source: string, given: string): YamlText {
   }
   const contentsOf = (document: Document) => {
     try {
-      return { content: contentOf(document, asWritten), asHelm: contentOf(document, asHelm) };
+      return { content: contentAs(document, asWritten), asHelm: contentAs(document, asHelm) };
     } catch (error) {
-      // An alias or a merge that leads nowhere.
+      // An alias or a merge that leads nowhere, or expands too far.
       throw new UserError(`${source} is not valid YAML`, { why: messageOf(error) });
     }
   };
@@ -72,7 +73,7 @@ export function parseYaml(source: string, given: string): YamlText {
 }
 
 /** The content, where `read` says what a text without quotes is. */
-function contentOf(document: Document, read: (source: string, value: unknown) => unknown): unknown {
+function contentAs(document: Document, read: (source: string, value: unknown) => unknown): unknown {
   const values = new Map<Scalar, unknown>();
   visit(document, {
     Scalar: (key, node) => {
@@ -82,7 +83,7 @@ function contentOf(document: Document, read: (source: string, value: unknown) =>
       node.value = read(node.source, node.value);
     },
   });
-  const content: unknown = document.toJS({ maxAliasCount: -1 });
+  const content = contentOf(document);
   for (const [node, value] of values) node.value = value;
   return content;
 }

@@ -1,7 +1,8 @@
 import { once } from "node:events";
 import { createRequire } from "node:module";
-import { type ResourceHook, RunError, runtime } from "@pulumi/pulumi";
+import { log, type ResourceHook, RunError, runtime } from "@pulumi/pulumi";
 import { messageOf } from "../../lib/error";
+import { refuseOversizedConfig } from "../../settings/yaml";
 import { createMonitor } from "./monitor";
 import { Planner, type Recorded } from "./planner";
 import type { Answer, Request } from "./program";
@@ -29,14 +30,14 @@ export async function evaluate(request: Request, state: Promise<string>, port: s
   const monitor = createMonitor(planner, provider, fail);
   runtime.setMockOptions(monitor, request.project, stack, true, organization);
   store().callbacks = callbacksOf(planner);
-  configure(request.config);
-  runtime.runInPulumiStack(() => load(request.main)).catch(fail);
+  runtime.runInPulumiStack(() => load(request)).catch(fail);
   await once(process, "beforeExit");
 
   const unexpected = [...errors].find((error) => !RunError.isInstance(error));
   if (unexpected) throw unexpected;
   const failure = [...new Set([...errors].map(messageOf))].join("\n");
   if (failure) return { steps: [], failure, isRefused: true };
+  if (log.hasErrors()) throw new Error("the program has logged an error");
   // What the program did not get to would count as deleted.
   if (store().leakCandidates.size > 0)
     throw new Error("the program waits for something that only the engine provides");
@@ -54,13 +55,17 @@ const callbacksOf = ({ hooks }: Planner): object => ({
 
 function configure(json: string): void {
   const entries = Object.entries(JSON.parse(json) as Record<string, { value?: string; secret: boolean }>);
+  const config = Object.fromEntries(entries.map(([key, { value = "" }]) => [key, value]));
+  // The engine could not start the program.
+  refuseOversizedConfig(config);
   runtime.setAllConfig(
-    Object.fromEntries(entries.map(([key, { value = "" }]) => [key, value])),
+    config,
     entries.filter(([, { secret }]) => secret).map(([key]) => key),
   );
 }
 
-async function load(main: string): Promise<unknown> {
+async function load({ config, main }: Request): Promise<unknown> {
+  configure(config);
   const program: unknown = createRequire(main)(main);
   return typeof program === "function" ? program() : program;
 }

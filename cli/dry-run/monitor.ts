@@ -19,7 +19,7 @@ const features = ["secrets", "aliasSpecs", "deletedWith", "resourceHooks"];
 /**
  * The part of Pulumi's resource monitor that the cloud uses. The SDK throws a TypeError for the rest.
  *
- * @param fail ends the program
+ * @param fail takes an error. The request then gets no answer, so the program ends there.
  */
 export function createMonitor(planner: Planner, provider: Provider, fail: (error: unknown) => void): object {
   const invoke = async (request: ResourceInvokeRequest): Promise<InvokeResponse> => {

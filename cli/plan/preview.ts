@@ -8,7 +8,7 @@ import { attempt, run, type RunResult } from "../../lib/run";
 import { overlaid } from "../../settings/overlay";
 import { dryRun } from "../dry-run";
 import type { Stack } from "../dry-run/stack";
-import { isChange, type Step } from "../dry-run/steps";
+import { isChange, type Outcome, type Step } from "../dry-run/steps";
 import { isEncrypted, readableConfig } from "../images/stack";
 import { type Difference, differenceOf, type StackObject } from "./changes";
 
@@ -17,7 +17,8 @@ export const differenceFromCloud = async (
   stack: Stack,
   policyPacks: string[],
   state: Promise<RunResult>,
-): Promise<Difference> => differenceIn(await preview(stack, policyPacks, state));
+): Promise<Difference> =>
+  differenceIn(stepsOf(stack.name, await dryRun(stack, { flags: flagsOf(policyPacks), state })));
 
 export const differenceIn = (steps: Step[]): Difference =>
   differenceOf(objectsIn(steps, "oldState"), objectsIn(steps, "newState"));
@@ -55,19 +56,31 @@ export function encryptedChanges(before: string, after: string, stack: string): 
   );
 }
 
-/**
- * The objects of a stack, by a preview without state, cluster or passphrase.
- *
- * @param options.releases of services, over those of the stack's file
- */
-export async function fromNothing(
+interface FromNothing {
+  /** Of services, over those of the stack file. */
+  releases?: Record<string, string>;
+  policyPacks?: string[];
+  /** Default: the stack's. */
+  file?: string;
+}
+
+/** The objects of a stack, without state, cluster or passphrase. */
+export const fromNothing = async (
   folder: string,
   stack: string,
-  { releases = {}, policyPacks = [] }: { releases?: Record<string, string>; policyPacks?: string[] } = {},
-): Promise<StackObject[]> {
+  options?: FromNothing,
+): Promise<StackObject[]> =>
+  objectsIn(stepsOf(stack, await outcomeFromNothing(folder, stack, options)), "newState");
+
+export async function outcomeFromNothing(
+  folder: string,
+  stack: string,
+  options: FromNothing = {},
+): Promise<Outcome> {
+  const name = `Pulumi.${stack}.yaml`;
+  const { releases = {}, policyPacks = [], file = join(folder, name) } = options;
   // A new stack writes into its file.
   const copy = mkdtempSync(join(tmpdir(), "genestack-stack-"));
-  const file = `Pulumi.${stack}.yaml`;
   const env = {
     PULUMI_BACKEND_URL: backendUrl(copy),
     PULUMI_CONFIG_PASSPHRASE: "plan",
@@ -76,11 +89,11 @@ export async function fromNothing(
     KUBECONFIG: join(copy, "none"),
   };
   try {
-    for (const name of readdirSync(folder))
-      if (name !== file && !name.startsWith(".")) symlinkSync(join(folder, name), join(copy, name));
-    writeFileSync(join(copy, file), readableCopy(join(folder, file), releases));
+    for (const entry of readdirSync(folder))
+      if (entry !== name && !entry.startsWith(".")) symlinkSync(join(folder, entry), join(copy, entry));
+    writeFileSync(join(copy, name), readableCopy(file, releases));
     await run("pulumi", ["stack", "init", stack, "--no-select", "--non-interactive"], { cwd: copy, env });
-    return objectsIn(await preview({ folder: copy, name: stack, env }, policyPacks), "newState");
+    return await dryRun({ folder: copy, name: stack, env }, { flags: flagsOf(policyPacks) });
   } finally {
     rmSync(copy, { recursive: true, force: true });
   }
@@ -100,11 +113,12 @@ function readableCopy(file: string, releases: Record<string, string>): string {
   return JSON.stringify({ config: Object.fromEntries(values) });
 }
 
-async function preview(stack: Stack, policyPacks: string[], state?: Promise<RunResult>): Promise<Step[]> {
-  const flags = policyPacks.map((pack) => `--policy-pack=${resolve(pack)}`);
-  const { steps, failure } = await dryRun(stack, { flags, state });
+const flagsOf = (policyPacks: string[]): string[] =>
+  policyPacks.map((pack) => `--policy-pack=${resolve(pack)}`);
+
+function stepsOf(stack: string, { steps, failure }: Outcome): Step[] {
   if (failure === undefined) return steps;
-  throw new UserError(`the preview of stack "${stack.name}" failed`, {
+  throw new UserError(`the preview of stack "${stack}" failed`, {
     why: failure,
     remedy: "resolve the cause and run the command again; nothing was changed",
   });

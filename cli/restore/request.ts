@@ -1,9 +1,9 @@
-import { parse } from "yaml";
 import { jobsRestoreOf, type Restore, restoreName, restoreOf } from "../../components/backup/restore";
 import type { KubeObject } from "../../components/chart/object";
 import { compactTime, isApi, isMigration } from "../../components/live/migrations";
 import { componentOf, serviceOf } from "../../lib/kube/objects";
 import { serviceNames } from "../../settings/schema";
+import { parseStackFile } from "../../settings/yaml";
 import type { RestorePoint } from "../restore-points";
 import { restoreSetting, withSetting } from "../update/stack-file";
 import type { Target } from "../update/target";
@@ -35,7 +35,7 @@ export function withRestore(file: string, target: Target, request: Request): str
   const undone = undoneServices(target, request);
   if (!undone) return withSetting(file, restoreSetting, setting);
   const name = restoreName(restore);
-  const previous: Restore | undefined = parse(file)?.config?.[restoreSetting];
+  const previous = parseStackFile(file).config?.[restoreSetting] as Restore | undefined;
   const entries = serviceNames
     .filter((service) => jobsOf(target, service).length > 0)
     .map((service) => [service, undone.includes(service) ? name : jobsRestoreOf(previous, service)]);

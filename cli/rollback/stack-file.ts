@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { isMap, parseDocument, parse as parseYaml } from "yaml";
+import { parseStackFile } from "../../settings/yaml";
 import { isEncrypted } from "../images/stack";
 import { stackYaml } from "../update/stack-file";
 import type { PulumiUpdate } from "../updates";
@@ -26,7 +27,7 @@ export const encryptedSettings = ({ config = {} }: PulumiUpdate): string[] =>
 
 /** The settings of a stack file in the form of the history. */
 export function configIn(file: string): Config {
-  const { config } = (parseYaml(file) ?? {}) as { config?: Record<string, unknown> };
+  const { config } = parseStackFile(file);
   return Object.fromEntries(
     Object.entries(config ?? {}).map(([key, objectValue]) => [
       key,
@@ -37,7 +38,7 @@ export function configIn(file: string): Config {
 
 /** Keys of a stack's file whose values are others than an update had. */
 export function undeployed(file: string, { config = {} }: PulumiUpdate): string[] {
-  const { config: own = {} } = (parseYaml(file) ?? {}) as { config?: Record<string, unknown> };
+  const { config: own } = parseStackFile(file);
   return Object.entries(own ?? {}).flatMap(([key, value]) =>
     config[key]?.secret || (config[key] && sameValue(valueOf(config[key]), value)) ? [] : [key],
   );
@@ -53,6 +54,7 @@ export function withSettingsOf(
   defaults: Record<string, unknown>,
 ): string {
   const document = parseDocument(file);
+  const current = parseStackFile(file).config;
   const own = document.get("config");
   const present = isMap(own) ? own.items.map(({ key }) => String(key)) : [];
   const kept = (key: string) => !isOwnSetting(key) || config[key]?.secret === true;
@@ -61,7 +63,7 @@ export function withSettingsOf(
     const value = valueOf(entry);
     if (kept(key)) continue;
     if (sameValue(defaults[key], value)) document.deleteIn(["config", key]);
-    else if (!sameValue(document.toJS()?.config?.[key], value))
+    else if (!sameValue(current?.[key], value))
       document.setIn(["config", key], parseDocument(stackYaml(value)).contents);
   }
   return document.toString({ lineWidth: 0 });

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import { parse as parseYaml } from "yaml";
 import { UserError } from "../../lib/error";
 import { refuseSwitchedContext } from "../../lib/kube/context";
 import type { RunOptions, RunResult } from "../../lib/run";
+import { parseStackFile } from "../../settings/yaml";
 import { Interrupted } from "../command";
 import { pulumiOn, type Stack } from "../dry-run/stack";
 import { consequencesOf } from "../plan/consequences";
@@ -95,7 +95,7 @@ const pulumi = (stack: Stack, args: string[], options?: RunOptions): Promise<Run
 /** Returns how to remove the stack again. */
 async function createStack(stack: Stack, stackFile: string): Promise<() => Promise<unknown>> {
   // Without the flag, a file or bucket backend replaces the stack file's KMS or Vault key with a passphrase.
-  const { secretsprovider } = parseYaml(stackFile) ?? {};
+  const { secretsprovider } = parseStackFile(stackFile);
   const flags = secretsprovider ? [`--secrets-provider=${secretsprovider}`] : [];
   const { code, stderr } = await pulumi(stack, ["stack", "init", "--no-select", ...flags]);
   if (code !== 0) throw new UserError("the stack cannot be created", { why: stderr.trim() });

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
-import { parse as parseYaml } from "yaml";
 import { UserError } from "../../lib/error";
 import { run } from "../../lib/run";
+import { parseStackFile } from "../../settings/yaml";
 import { stackFolder } from "../stack";
 import { ask, requireTerminal } from "./prompt";
 import type { Target } from "./target";
@@ -23,7 +23,7 @@ export async function passphraseEnvironment(
 }
 
 async function neededPassphrase({ file, state }: Target): Promise<"existing" | "new" | undefined> {
-  const { encryptionsalt, secretsprovider = "passphrase" } = parseYaml(readFileSync(file, "utf8")) ?? {};
+  const { encryptionsalt, secretsprovider = "passphrase" } = parseStackFile(readFileSync(file, "utf8"));
   if (!["passphrase", "default"].includes(secretsprovider)) return undefined;
   if (encryptionsalt || state?.secretsProvider === "passphrase") return "existing";
   if (state?.secretsProvider !== undefined) return undefined;

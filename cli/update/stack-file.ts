@@ -1,13 +1,14 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { isMap, parseDocument, parse as parseYaml, stringify } from "yaml";
+import { isMap, parseDocument, stringify } from "yaml";
+import { parseStackFile } from "../../settings/yaml";
 
 export const restoreSetting = "genestack:restore";
 
 /** The settings of the stack file at a path. */
 export const readConfig = (path: string): Record<string, unknown> =>
-  parseYaml(readFileSync(path, "utf8"))?.config ?? {};
+  parseStackFile(readFileSync(path, "utf8")).config ?? {};
 
 /** YAML for a stack file. It quotes the strings that Pulumi, like YAML 1.1, would read as a date or a number. */
 export const stackYaml = (value: unknown): string => stringify(value, { compat: "yaml-1.1", lineWidth: 0 });

@@ -9,6 +9,7 @@ import { DEFAULT_KUBE_VERSION, type KubeObject } from "./object";
 import { applyPatches, type Patch, type Warn } from "./patch";
 import { chartArchive, type RemoteChart } from "./remote-chart";
 import { renameChanged } from "./rename";
+import { refuseOversized } from "./size";
 import { transform, type Transformers, withResources } from "./transformers";
 
 /** What decides which objects a chart gives. */
@@ -93,6 +94,7 @@ export function prepareObjects(
   const rendered = withResources(objects, transformers?.resources, namespace);
   const changed = transform(applyPatches(rendered, args.patches, warn), transformers);
   const prepared = renameChanged(rendered, args.postRender?.(changed, rendered) ?? changed);
+  prepared.forEach(refuseOversized);
   args.check?.(prepared);
   return prepared;
 }

@@ -95,7 +95,14 @@ function commandOf(request) {
 
 function run(call, reply) {
   const { folder, args, env } = commandOf(call.request);
-  const child = spawn(process.execPath, args, { cwd: folder, env, stdio: ["ignore", "inherit", "inherit"] });
+  let child;
+  try {
+    child = spawn(process.execPath, args, { cwd: folder, env, stdio: ["ignore", "inherit", "inherit"] });
+  } catch (error) {
+    // E2BIG. The official host says "argument list too long".
+    const details = `${error.message}: the settings may exceed 128 KiB; see docs/configure/settings.md#size-limits`;
+    return reply({ code: grpc.status.INTERNAL, details });
+  }
   running.add(child);
   child.on("error", (error) => reply({ code: grpc.status.INTERNAL, details: error.message }));
   child.on("close", (code, signal) => {

@@ -108,7 +108,7 @@ test("Values that set no options of a file are right, and say what was not looke
   assert.equal(code, 0);
   assert.match(
     out,
-    /skipped, because .*: conf\.heat_api_uwsgi\nheat 2024\.1: 0 options, 0 errors, 0 warnings$/,
+    /skipped, because .*: conf\.heat_api_uwsgi\nheat 2024\.1: 0 options, 1 errors, 0 warnings$/,
   );
   const horizon = file(
     "dashboard.yaml",
@@ -123,7 +123,7 @@ test("Values that set no options of a file are right, and say what was not looke
   for (const [path, ...args] of [[file("empty.yaml")], [file("pods.yaml", "pod: {}"), "--service", "nova"]])
     assert.match(
       (await check(path!, ...args)).out,
-      /no options found; conf: is neither.*\n.*0 options, 0 errors/,
+      /error: nothing in it was checked.*\n.*no options found; conf: is neither.*\n.*0 options, 1 errors/,
     );
 });
 
