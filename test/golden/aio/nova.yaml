@@ -1853,6 +1853,8 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
+            - name: OS_DEFAULT__MANAGER_SHUTDOWN_TIMEOUT
+              value: "0"
           image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -2006,6 +2008,8 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
+            - name: OS_DEFAULT__MANAGER_SHUTDOWN_TIMEOUT
+              value: "0"
           image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: placement
@@ -2188,6 +2192,8 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
+            - name: OS_DEFAULT__MANAGER_SHUTDOWN_TIMEOUT
+              value: "0"
           image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -2341,6 +2347,8 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
+            - name: OS_DEFAULT__MANAGER_SHUTDOWN_TIMEOUT
+              value: "0"
           image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: placement

@@ -2114,6 +2114,8 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
+            - name: OS_DEFAULT__MANAGER_SHUTDOWN_TIMEOUT
+              value: "0"
             - name: OS_DATABASE__SLAVE_CONNECTION
               value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__MYSQL_WSREP_SYNC_WAIT
@@ -2279,6 +2281,8 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
+            - name: OS_DEFAULT__MANAGER_SHUTDOWN_TIMEOUT
+              value: "0"
             - name: OS_DATABASE__SLAVE_CONNECTION
               value: mysql+pymysql://nova:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/nova?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__MYSQL_WSREP_SYNC_WAIT
@@ -2481,6 +2485,8 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
+            - name: OS_DEFAULT__MANAGER_SHUTDOWN_TIMEOUT
+              value: "0"
           image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -2640,6 +2646,8 @@ spec:
               value: "4"
             - name: OS_API_DATABASE__POOL_TIMEOUT
               value: "300"
+            - name: OS_DEFAULT__MANAGER_SHUTDOWN_TIMEOUT
+              value: "0"
           image: quay.io/airshipit/nova:2026.1-ubuntu_noble
           imagePullPolicy: IfNotPresent
           name: placement
