@@ -125,7 +125,7 @@ const pools = greenPool("database", "api_database");
  * is killed meanwhile. Only nova-compute has work that goes on without a call.
  */
 const withoutPause = ({ release = "", config }: NovaSurroundings): EnvValues[] =>
-  release >= "2026.1" && config?.["nova.conf"]?.DEFAULT?.manager_shutdown_timeout === undefined
+  release >= "2026.1" && !("manager_shutdown_timeout" in (config?.["nova.conf"]?.DEFAULT ?? {}))
     ? [{ name: "OS_DEFAULT__MANAGER_SHUTDOWN_TIMEOUT", value: "0" }]
     : [];
 

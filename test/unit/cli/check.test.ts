@@ -102,10 +102,10 @@ test("The same for programs", async () => {
   });
 });
 
-test("Values that set no options of a file are right, and say what was not looked at", async () => {
+test("Values that set no options of a file fail, and say what was not looked at", async () => {
   const uwsgi = file("uwsgi.yaml", "conf: { heat_api_uwsgi: { uwsgi: { processes: 2 } } }");
   const { code, out } = await check(uwsgi);
-  assert.equal(code, 0);
+  assert.equal(code, 1);
   assert.match(
     out,
     /skipped, because .*: conf\.heat_api_uwsgi\nheat 2024\.1: 0 options, 1 errors, 0 warnings$/,

@@ -104,7 +104,7 @@ case "$*" in
   "get statefulsets"*) echo statefulset.apps/nova-conductor ;;
   "rollout status"*) . ./rollout ;;
   "get pods"*"--output=json") cat pods ;;
-  "get cronjobs --selector"*|"get databases"*) echo '{"items": []}' ;;
+  "get cronjobs --selector"*|"get configmaps --selector"*|"get databases"*) echo '{"items": []}' ;;
   "get cronjob"*) cat cronjob ;;
   "get configmaps"*) ;;
   "get jobs"*) cat jobs ;;
