@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { parse, stringify } from "yaml";
+import { backendUrl } from "../../lib/file-backend";
 import { kubectl } from "../../lib/kube/client";
 import { project } from "../../lib/paths";
 import { attempt } from "../../lib/run";
@@ -54,7 +55,7 @@ test("genestack check has the findings that refuse a preview, and says what it c
     const found = findings.map(({ id, what }) => `[${id}] ${what}`);
     assert.deepEqual([code, refused.filter((line) => !found.includes(line)), notRun], [1, [], []]);
 
-    const withoutStack = JSON.parse((await check({ PULUMI_CONFIG_PASSPHRASE: "wrong" })).stdout);
+    const withoutStack = JSON.parse((await check({ PULUMI_BACKEND_URL: backendUrl(folder) })).stdout);
     assert.ok(withoutStack.findings.length > 0);
     assert.match(withoutStack.notRun[0].reason, /only a preview/);
 
