@@ -25,7 +25,8 @@ export async function unwatchedWarnings(settings: OperatorSettings, kubectl: Kub
 }
 
 async function namespacesWith(resource: string, kubectl: Kubectl): Promise<string[]> {
-  const servers = await list(kubectl, resource, "--all-namespaces");
+  // This is only advice, so a list that fails must not stop an update.
+  const servers = await list(kubectl, resource, "--all-namespaces").catch(() => []);
   return [...new Set(servers.map(({ metadata }) => metadata.namespace!))];
 }
 
