@@ -18,8 +18,8 @@ export function addStackCommands(program: CliCommand): void {
     .command("check")
     .explain(
       "Check that the cluster meets a stack's requirements",
-      "Reads the cluster and the image registries, and tests Ceph from a temporary pod. `pulumi up` runs the same checks,",
-      "and also those that need the rendered objects. See docs/reference/checks.md.",
+      "Reads the cluster and the image registries, and tests Ceph from a temporary pod. `pulumi up` runs the same checks.",
+      "Those that need the rendered objects run once the stack exists. See docs/reference/checks.md.",
       "Exits with 1 if a requirement is not met.",
     )
     .stackOption()

@@ -5,7 +5,7 @@ import { UserError } from "../../lib/error";
 import { kubectl } from "../../lib/kube/client";
 import { pinnedContext } from "../../lib/kube/context";
 import { ours } from "../../lib/kube/objects";
-import { attempt } from "../../lib/run";
+import { pulumiOn } from "../dry-run/stack";
 import { withProgress } from "../output";
 import { stackFile, stackFolder } from "../stack";
 import { type PulumiUpdate, readRecords } from "../updates";
@@ -98,8 +98,10 @@ export interface Deployment {
 
 /** Undefined where the stack does not exist. */
 async function readDeployment(stack: string): Promise<Deployment | undefined> {
-  const args = ["stack", "export", "--stack", stack, "--non-interactive"];
-  const { code, stdout, stderr } = await attempt("pulumi", args, { cwd: stackFolder() });
+  const { code, stdout, stderr } = await pulumiOn({ folder: stackFolder(), name: stack }, [
+    "stack",
+    "export",
+  ]);
   if (code !== 0) {
     if (stderr.includes("no stack named")) return undefined;
     throw new UserError(`the state of stack "${stack}" cannot be read`, {
