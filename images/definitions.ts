@@ -232,6 +232,8 @@ const openstack = (release: string): DebianImage =>
     packages: [
       ...["openvswitch-common", "haproxy", "iproute2", "iptables", "procps"],
       ...["qemu-utils", "genisoimage", "cryptsetup-bin", "python3-libvirt", "python3-ldappool"],
+      // Formats ephemeral disks.
+      "xfsprogs",
       ...["dosfstools", "isolinux", "mtools", "syslinux-common", "ipmitool", "ipxe", "tftpd-hpa"],
       // Encrypts backups.
       "gpg",

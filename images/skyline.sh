@@ -18,3 +18,9 @@ replace '\.output,"</pre>' '.output.replace(/\&/g,"\&amp;").replace(/</g,"\&lt;"
 
 # Awaits the user's system roles. Otherwise admin pages redirect to the overview whenever Keystone answers after Neutron.
 replace 'this\.updateUserRoles(e),this\.setKeystoneToken(e)}' 'this.setKeystoneToken(e);return this.updateUserRoles(e)}'
+
+# Keystone's URL in the catalog already ends in /v3, which the OpenRC file would repeat.
+replace 'OS_AUTH_URL="\.concat(\([a-z]\),"/v3/' 'OS_AUTH_URL=".concat(\1.replace(/\\/v3\\/?$/,""),"/v3/'
+
+# Hides the Monitor Center unless Skyline has a Prometheus server: components/openstack/skyline/scripts/skyline.py.
+replace 'key:"/monitorCenterAdmin",' '&endpoints:"prometheus",'

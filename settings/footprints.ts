@@ -40,7 +40,7 @@ export interface Footprint {
 /** Production: three of everything that votes, two of everything that serves. */
 const base: Footprint = {
   operators: 2,
-  database: { replicas: 3, maxConnections: 2000, storage: "50Gi", memory: "4Gi" },
+  database: { replicas: 3, maxConnections: 2400, storage: "50Gi", memory: "4Gi" },
   queue: { replicas: 3, storage: "20Gi", memory: "2Gi" },
   cache: { replicas: 3, memory: 1024 },
   service: { min: 2, max: 10 },

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Configuration } from "../../components/service/configuration";
 import { groupKey } from "../../releases/catalogue/catalogue";
 import { checkSections, type FileCheck } from "../../releases/catalogue/check-file";
+import { pluginProblem } from "../../releases/catalogue/check-plugins";
 import type { Option } from "../../releases/catalogue/model";
 import { isSecret } from "../../releases/catalogue/secrets";
 import { plain, type Section, type Value } from "../../releases/catalogue/section";
@@ -91,6 +92,8 @@ function judgeValue(
   const value = texts ? translate(type, texts) : plain(given);
   const wrong = checkTyped(type, value);
   if (wrong) return { ...at, fate: "wrong", note: wrong };
+  const plugin = pluginProblem(check, at.group, at.option, type, { typed: value });
+  if (plugin?.severity === "error") return { ...at, fate: "wrong", note: plugin.message };
   const { file } = check.file;
   const ours = own[file]?.[at.group]?.[at.option];
   if (ours !== undefined && isDeepStrictEqual(ours, value)) return { ...at, fate: "ours" };
@@ -100,6 +103,7 @@ function judgeValue(
     former && `was [${former.group}] ${former.option}`,
     ours !== undefined &&
       `${stores ? "in addition to" : "instead of"} this project's ${JSON.stringify(ours)}`,
+    plugin?.message,
     companionOf(file, at.option),
     type.deprecated !== undefined && "deprecated for removal",
     `${plain(given)}`.startsWith("/etc/") && "check that the image contains this file",

@@ -80,6 +80,8 @@ const rules: Rule[] = [
     groups: /^ovn$/,
     options: /^ovn_(nb|sb)_(connection|private_key|certificate|ca_cert)$/,
   },
+  { by: "OVN's component, which has a socket on each node", options: /^ovsdb_connection$/ },
+  { by: "Neutron's component", groups: /^DEFAULT$/, options: /^nova_metadata_(host|port|protocol)$/ },
   {
     by: "the image, which has the file at another path",
     options: /^(api_paste_config|paste_config|paste_config_file|config_file|rootwrap_config|key_repository)$/,

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import type { Files } from "../../releases/catalogue/check";
-import type { FileFacts } from "../../releases/catalogue/model";
+import type { FileFacts, PluginSource } from "../../releases/catalogue/model";
 import type { PublishedBuilds } from "../../releases/publishers";
 import type { Forks } from "../../releases/services";
 import type { Component } from "../../releases/versions";
@@ -115,6 +115,8 @@ export interface Upstream {
   forks?: Forks;
   /** Configuration file -> what the option catalogue needs besides the packages. */
   files?: Record<string, FileFacts>;
+  /** `group.option` -> the plugins that it may name. `*` stands for any group. `npm run catalogue` lists them. */
+  plugins?: Record<string, PluginSource>;
   /** Whether heat/engine/resources/openstack has resource types for it. Default: false. */
   heatResources?: true;
   /** Whether Skyline has pages for it. Default: false. */

@@ -292,15 +292,29 @@ export interface Claim {
 /** The `uploads` of a dashboard. Browsers send a Content-Length, and only a file makes a body larger than 1 MiB. */
 export const browserUploads = `{ req.hdr_val(Content-Length) gt ${2 ** 20} }`;
 
+export interface WsgiOptions extends Omit<Workload, "command"> {
+  port: number;
+  /**
+   * Of each process. With two or more, the proxy keeps one free for quick calls. An API that eventlet patches can have only
+   * one. Default: 1.
+   */
+  threads?: number;
+  /**
+   * `module:function`, for an API with threads that would load its policies at the first request. A second request could
+   * meanwhile be judged by half of them.
+   */
+  loadPolicies?: string;
+}
+
 /**
  * An API served by uwsgi. `application` is `module:function`, where the function makes the WSGI application: unlike the
  * scripts (until 2025.1) and the `<service>.wsgi` modules (since then) these functions are the same in most releases. Or
- * it is `config:/file`, a paste pipeline, or `module:variable=`, the application itself. `threads` of each process: one,
- * but for programs that mostly wait for the answers of others. `more`: arguments of uwsgi, which win over those here.
+ * it is `config:/file`, a paste pipeline, or `module:variable=`, the application itself. `more`: arguments of uwsgi, which
+ * win over those here.
  */
 export function wsgi(
   application: string,
-  { threads = 1, ...options }: Omit<Workload, "command"> & { port: number; threads?: number },
+  { threads = 1, loadPolicies, ...options }: WsgiOptions,
   more: string[] = [],
 ): Workload {
   return {
@@ -331,6 +345,7 @@ export function wsgi(
       "--harakiri=300",
       "--log-x-forwarded-for",
       ...more,
+      ...(loadPolicies ? [`--set=load-policies=${loadPolicies}`] : []),
       `--set=application=${application}`,
     ],
   };

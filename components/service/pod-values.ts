@@ -181,9 +181,11 @@ function proxyOf(
 ): WorkloadValues["proxy"] {
   if (!proxyImage || !port || http === false || !(requests || internalTls)) return undefined;
   const concurrent = requests?.(workers) ?? manyRequests;
+  // Without threads, the reserve would idle a whole process.
+  const hasThreads = requests !== undefined && requests(1) > 1;
   return {
     port: portBehindProxy(port),
-    requests: concurrent,
+    ...(hasThreads ? { requests: concurrent - 1, reserve: true } : { requests: concurrent }),
     ...(uploads ? { uploads: { condition: uploads, requests: Math.ceil(concurrent / 2) } } : {}),
     ...(internalTls ? { certificate: internalTls.certificate } : {}),
   };

@@ -49,12 +49,13 @@ export function sharedEnvironment(
 }
 
 /**
- * Connections of a process: one that is kept, and one for a transaction within another. A process of uwsgi has one
- * thread, which serves one request at a time. With oslo.db's 5 and 50 the pods that the autoscaler may make would take
- * more than any server gives; those of 20 APIs of 10 pods and 2 processes take 800 with these. What serves several
- * requests at a time says so in its description.
+ * Connections of a process: one for each of an API's threads, and one more, so that some thread can always open a transaction
+ * within another. With oslo.db's 5 and 50, the pods that the autoscaler may create would take more than any server gives.
  */
-const pool = { max_pool_size: 1, max_overflow: 1 };
+function poolOf({ workloads }: ServiceDescription): { max_pool_size: number; max_overflow: number } {
+  const threads = Object.values(workloads).map(({ requests }) => requests?.(1) ?? 1);
+  return { max_pool_size: 1, max_overflow: Math.max(1, ...threads) };
+}
 
 /**
  * Seconds that a thread waits for a connection where there are more threads than connections. What fails for want of one
@@ -101,14 +102,14 @@ export const nativeHeartbeat = (release = ""): EnvValues[] =>
     ? [{ name: environmentName("oslo_messaging_rabbit", "heartbeat_in_pthread"), value: "true" }]
     : [];
 
-function databaseGroups({ databases }: ServiceDescription): Groups {
+function databaseGroups(description: ServiceDescription): Groups {
   const options = {
     // After a failover all are soon where writes go; an absent server is waited for.
     connection_recycle_time: 60,
     max_retries: -1,
-    ...pool,
+    ...poolOf(description),
   };
-  const told = Object.values(databases).filter((where) => where !== null);
+  const told = Object.values(description.databases).filter((where) => where !== null);
   return Object.fromEntries(
     told.map((where) => {
       const { group, pool = group } = databaseOption(where);

@@ -155,6 +155,10 @@ const workload = pod.extend({
     .strictObject({
       port: port.describe("The port that the process listens on; the proxy has the workload's port."),
       requests: z.int().min(1).describe("Concurrent requests that the process receives; others wait."),
+      reserve: z
+        .boolean()
+        .optional()
+        .describe("Whether it receives one more, if that is a read of a caller with few open requests."),
       certificate: name.optional().describe("Secret of type kubernetes.io/tls. Default: no TLS."),
       uploads: z
         .strictObject({

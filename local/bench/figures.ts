@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { UserError } from "../../lib/error";
 import { project } from "../../lib/paths";
 import { duration } from "../../lib/progress";
@@ -20,6 +21,14 @@ export async function millisecondsOf(work: () => Promise<unknown>): Promise<numb
   const start = Date.now();
   await work();
   return Date.now() - start;
+}
+
+/** Seconds that the machine's CPUs have been busy (proc_stat(5)). It covers the pods, which are not children of this process. */
+export function busySeconds(): number {
+  const [, user, nice, system, , , irq, softirq] = readFileSync("/proc/stat", "utf8")
+    .split(/\s+/, 8)
+    .map(Number);
+  return (user! + nice! + system! + irq! + softirq!) / 100;
 }
 
 export const ratio = (own: number, baseline: number): string =>

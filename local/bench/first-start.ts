@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { buildImages } from "../../images";
 import { cacheEntries } from "../../lib/cache";
 import { cache, project, state } from "../../lib/paths";
@@ -10,15 +9,7 @@ import { firstServer, firstToken } from "../first-use";
 import { startCluster } from "../node";
 import { stackSettings } from "../stack";
 import { prepareTools, up } from "../up";
-import { diskOf, type Figures } from "./figures";
-
-/** Seconds that the machine's CPUs have been busy (proc_stat(5)). It covers the pods, which are not children of this process. */
-function busySeconds(): number {
-  const [, user, nice, system, , , irq, softirq] = readFileSync("/proc/stat", "utf8")
-    .split(/\s+/, 8)
-    .map(Number);
-  return (user! + nice! + system! + irq! + softirq!) / 100;
-}
+import { busySeconds, diskOf, type Figures } from "./figures";
 
 /** The first `make up` of `aio`, by stage. It builds whatever the caches lack. Returns the environment for clients. */
 export async function measureFirstStart(figures: Figures): Promise<Record<string, string>> {

@@ -11,6 +11,7 @@ import { measureBase } from "./base";
 import { type Figures, timer } from "./figures";
 import { measureFirstStart } from "./first-start";
 import { measureLimits } from "./limits";
+import { measureNeighbors } from "./neighbors";
 import { measureRestore } from "./restore";
 import { measureScale } from "./scale";
 import { measureServices } from "./services";
@@ -20,6 +21,7 @@ import { measureUpdates } from "./updates";
 /** What is measured on `aio` after its first start, in order. */
 const onCloud = {
   idle: measureIdle,
+  neighbors: measureNeighbors,
   restore: measureRestore,
   backup: measureBackup,
 };

@@ -7,6 +7,7 @@ import { pythonOf } from "./environments";
 import { extract } from "./extract";
 import { format } from "./format";
 import { type Extract, merge } from "./merge";
+import { catalogueOfPlugins } from "./plugins";
 import { listPolicies, mergePolicies, type ServiceRules } from "./policies";
 import { writeTypes } from "./write-types";
 
@@ -27,9 +28,10 @@ async function main(): Promise<void> {
   }
   const { libraries, services } = merge(extracts);
   const policies = mergePolicies(rules);
+  const plugins = await catalogueOfPlugins(releases);
   const folder = join(project, "releases", "catalogue", "data");
   mkdirSync(folder, { recursive: true });
-  for (const [name, catalogue] of Object.entries({ libraries, policies, ...services }))
+  for (const [name, catalogue] of Object.entries({ libraries, plugins, policies, ...services }))
     writeFileSync(join(folder, `${name}.json`), format(catalogue));
   writeTypes();
 }

@@ -32,6 +32,7 @@ export interface Cloud {
 interface Sent {
   method: string;
   body?: unknown;
+  headers?: Record<string, string>;
 }
 
 /** A request that the cloud did not accept. */
@@ -49,8 +50,10 @@ interface Token {
   catalog: { type: string; endpoints: { interface: string; region: string; url: string }[] }[];
 }
 
-export async function connect(): Promise<Cloud> {
-  const credentials = readCredentials();
+/** `login` replaces fields of the administrator's credentials. */
+export async function connect(login: Partial<Credentials["auth"]> = {}): Promise<Cloud> {
+  const stored = readCredentials();
+  const credentials = { ...stored, auth: { ...stored.auth, ...login } };
   const { auth, region_name: region } = credentials;
   const domain = (name: string) => ({ domain: { name } });
   const user = { name: auth.username, password: auth.password, ...domain(auth.user_domain_name) };
@@ -73,7 +76,10 @@ export async function connect(): Promise<Cloud> {
     credentials,
     endpoints,
     request: async <T>(service: string, path: string, sent?: Sent) => {
-      const answer = await send(`${endpoints[service]}${path}`, sent?.method ?? "GET", sent?.body, token);
+      const answer = await send(`${endpoints[service]}${path}`, sent?.method ?? "GET", sent?.body, {
+        "x-auth-token": token,
+        ...sent?.headers,
+      });
       const text = await answer.text();
       return (text ? JSON.parse(text) : undefined) as T;
     },
@@ -100,12 +106,14 @@ function readCredentials(): Credentials {
 }
 
 /** Bytes are sent as a file, anything else as JSON. */
-async function send(url: string, method: string, body?: unknown, token?: string): Promise<Response> {
+async function send(
+  url: string,
+  method: string,
+  body?: unknown,
+  more: Sent["headers"] = {},
+): Promise<Response> {
   const file = body instanceof Uint8Array;
-  const headers: Record<string, string> = {
-    "content-type": file ? "application/octet-stream" : "application/json",
-  };
-  if (token) headers["x-auth-token"] = token;
+  const headers = { "content-type": file ? "application/octet-stream" : "application/json", ...more };
   const sent = file ? new Blob([body as Uint8Array<ArrayBuffer>]) : body && JSON.stringify(body);
   const answer = await fetch(url, { method, headers, body: sent as BodyInit }).catch((error: Error) => {
     throw new UserError(`${url} cannot be reached`, {

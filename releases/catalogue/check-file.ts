@@ -1,4 +1,5 @@
 import { type FileOptions, groupKey, optionKey, type ServiceOptions } from "./catalogue";
+import { pluginProblem } from "./check-plugins";
 import { type ActualGroup, actualGroups } from "./families";
 import { type Finding, shown } from "./finding";
 import { type Former, formerNames } from "./former";
@@ -108,6 +109,8 @@ function checkKnown(check: FileCheck, group: string, option: string, value: Valu
   const at = shownAt(group, option, value, type);
   const wrong = checkValue(type, value) ?? checkPlugin(check, group, option, value);
   if (wrong) return [finding(check, { ...at, message: wrong })];
+  const plugin = pluginProblem(check, group, option, type, value);
+  if (plugin) return [finding(check, { ...at, ...plugin })];
   const warnings = [deprecation(type), commentIn(value)].filter((message) => message !== undefined);
   return warnings.map((message) => finding(check, { ...at, severity: "warning", message }));
 }

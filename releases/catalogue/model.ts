@@ -114,6 +114,22 @@ export type PolicyCatalogue = Record<
   { releases: string[]; rules: Record<string, RuleVariant | RuleVariant[]> }
 >;
 
+/** Where a service finds the plugins that an option names: in a group of entry points, or among the classes of a package. */
+export type PluginSource =
+  | string
+  | {
+      classes: string;
+      /** Regular expression for their names. */
+      named: string;
+      /** Whether the option names them without their module. */
+      bare?: true;
+      /** Those that this project adds. */
+      also?: string[];
+    };
+
+/** data/plugins.json: service, or `libraries` -> `group.option` -> plugin -> the releases that have it. */
+export type PluginCatalogue = Record<string, Record<string, Record<string, string>>>;
+
 /** What is known about a configuration file besides the options that the service's packages list. */
 export interface FileFacts {
   /** Its namespaces for oslo-config-generator, without those of libraries. */

@@ -194,6 +194,49 @@ test("uploads are streamed, and take only their share of the slots", async (cont
   assert.equal((await send(url)).status, 200);
 });
 
+/** Sends requests of one caller one after another, so that they join the queue in order. */
+async function sendMany(url: string, count: number, token: string) {
+  for (let sent = 0; sent < count; sent++) {
+    void send(url, { headers: { "x-auth-token": token } }).catch(() => undefined);
+    await setTimeout(50);
+  }
+}
+
+test("a busy caller waits behind the others", async (context) => {
+  const { url, api } = await startProxy(context, "20s");
+  const first = once(api, "request");
+  await sendMany(`${url}/hang`, 6, "busy");
+  void send(`${url}/hang`, { body: {}, headers: { "x-auth-token": "other" } }).catch(() => undefined);
+  await setTimeout(200);
+  const served = [];
+  for (let next = first; served.length < 4;) {
+    const [request, response] = await next;
+    served.push(request.headers["x-auth-token"]);
+    next = once(api, "request");
+    response.end();
+  }
+  assert.deepEqual(served, ["busy", "busy", "other", "busy"]);
+});
+
+test("the reserve serves the reads of other callers, and nothing else", async (context) => {
+  const { url, api } = await startProxy(context, "3s", { RESERVE: "true" });
+  const started: string[] = [];
+  api.on("request", (request) => started.push(`${request.method} ${request.url}`));
+  for (let sent = 0; sent < 3; sent++)
+    void send(`${url}/hang`, { body: {}, headers: { "x-auth-token": "busy" } }).catch(() => undefined);
+  await once(api, "request");
+  await setTimeout(200);
+  const statuses = await Promise.all(
+    [
+      send(`${url}/busy`, { headers: { "x-auth-token": "busy" } }),
+      send(`${url}/write`, { body: {}, headers: { "x-auth-token": "writer" } }),
+      ...["one", "two", "three"].map((token) => send(`${url}/read`, { headers: { "x-auth-token": token } })),
+    ].map(async (response) => (await response).status),
+  );
+  assert.deepEqual(statuses, [429, 429, 200, 200, 200]);
+  assert.deepEqual(started, ["POST /hang", "GET /read", "GET /read", "GET /read"]);
+});
+
 /** The command of a pod with internal TLS. Any file can stand in for the certificate that it watches. */
 function withReload(file: string) {
   // The master executes its argv[0] again, which must also use the image's libraries.

@@ -34,6 +34,7 @@ export async function apiAs(
     const headers = {
       [tokenHeader]: token.id,
       "x-openstack-nova-api-version": "2.79",
+      ...(type === "block-storage" && { "openstack-api-version": "volume 3.42" }),
       ...(typeof body === "string" ? { "content-type": "application/octet-stream" } : {}),
       ...(Array.isArray(body) && { "content-type": "application/openstack-images-v2.1-json-patch" }),
     };

@@ -19,11 +19,11 @@ const { clouds } = parse(readFileSync(join(project, ".genestack", "clouds.yaml")
 const { auth, region_name: region } = clouds.genestack;
 
 /** Makes a project and its user, both of that name. */
-export async function createMember(name: string): Promise<Member> {
+export async function createMember(name: string, role = "member"): Promise<Member> {
   const password = randomBytes(12).toString("hex");
   await openstack("project", "create", name);
   await openstack("user", "create", "--project", name, "--password", password, name);
-  await run("openstack", ["role", "add", "--project", name, "--user", name, "member"]);
+  await run("openstack", ["role", "add", "--project", name, "--user", name, role]);
   return { project: name, user: name, password, env: environmentOf(name, password) };
 }
 

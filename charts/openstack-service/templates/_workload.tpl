@@ -77,6 +77,9 @@ env:
   - { name: PORT, value: {{ .pod.port | quote }} }
   - { name: PROGRAM_PORT, value: {{ .pod.proxy.port | quote }} }
   - { name: REQUESTS, value: {{ .pod.proxy.requests | quote }} }
+  {{- if .pod.proxy.reserve }}
+  - { name: RESERVE, value: "true" }
+  {{- end }}
   {{- if .pod.nodePort }}
   - { name: DIRECT, value: "true" }
   {{- end }}

@@ -43,6 +43,8 @@ export function barbican({
       api: wsgi(`config:${environment}/etc/barbican/barbican-api-paste.ini`, {
         port: endpoints.api.port,
         health: "/healthcheck",
+        threads: 2,
+        loadPolicies: "barbican.common.policy:init",
         // It reads the key once, and a restore may change that.
         stateless: false,
         // oslo.config reads the files of this folder after /etc/barbican/barbican.conf.

@@ -18,6 +18,10 @@ export const upstream: Upstream = {
     barbican: [airship(tableReleases)],
   },
   forks: { "barbican-worker": [["queue", "asynchronous_workers"]] },
+  plugins: {
+    "crypto.enabled_crypto_plugins": "barbican.crypto.plugin",
+    "secretstore.enabled_secretstore_plugins": "barbican.secretstore.plugin",
+  },
   files: {
     "barbican.conf": {
       namespaces: [

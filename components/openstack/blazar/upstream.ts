@@ -17,6 +17,9 @@ export const upstream: Upstream = {
   images: {
     blazar: [rackspace(yearly), airship(["2025.2"])],
   },
+  plugins: {
+    "manager.plugins": "blazar.resource.plugins",
+  },
   files: {
     "blazar.conf": {
       namespaces: ["blazar"],

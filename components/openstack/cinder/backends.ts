@@ -110,6 +110,10 @@ export const cephKeys = (backends: Record<string, VolumeBackend>): Record<string
 export const fileBackends = (backends: Record<string, VolumeBackend>): string[] =>
   Object.entries(backends).flatMap(([name, { type }]) => (type === "files" ? [name] : []));
 
+/** Names of the backends that Cinder's NFS driver serves. */
+export const withNfsDriver = (backends: Record<string, VolumeBackend>): string[] =>
+  Object.entries(backends).flatMap(([name, { type }]) => (type === "files" || type === "nfs" ? [name] : []));
+
 const drivers = "cinder.volume.drivers";
 
 function driver(name: string, chosen: VolumeBackend): Omit<Backend, "cachesImages"> {

@@ -10,13 +10,20 @@ import { helperPath, helperVolume } from "../../service/helpers";
 import type { InstallContext } from "../../service/install-context";
 import { keyManager, keyManagerClient } from "../../service/key-manager";
 import { keysRules } from "../../service/keys";
-import { environment, importable, pythonCommand } from "../../service/program";
+import { environment, importable, programs, pythonCommand } from "../../service/program";
 import { OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { serviceClean } from "../../service/service-clean";
 import { greenPool, locksInDatabase, serviceDomain, shutdownTimeout } from "../../service/shared-config";
 import { type Access, together } from "../../service/storage";
 import type { EnvValues } from "../../service/values";
-import { type Backend, backend, backendGroups, undeclaredBackends, type VolumeBackend } from "./backends";
+import {
+  type Backend,
+  backend,
+  backendGroups,
+  undeclaredBackends,
+  type VolumeBackend,
+  withNfsDriver,
+} from "./backends";
 import { backup as backupTarget, type VolumeBackup } from "./backup";
 import { endpoints } from "./definition";
 import { metrics } from "./metrics";
@@ -214,14 +221,20 @@ export function cinder({
     messaging: true,
     clients: ["nova", "service_user", keyManagerClient],
     workloads: {
-      api: wsgi("cinder.wsgi.wsgi:initialize_application", {
+      api: wsgi("cinder_api:load", {
         port: endpoints.api.port,
         health: "/healthcheck",
+        threads: 2,
+        loadPolicies: "cinder.policy:init",
+        volumes: { programs: programs("cinder_api.py") },
         // tooz connects at startup and does not retry.
         awaitsDatabase: true,
         replicaReads: { cinder: "all" },
-        // For a volume that is being attached.
-        env: [locksInDatabase("cinder", { database, internalTls })],
+        env: [
+          // For a volume that is being attached.
+          locksInDatabase("cinder", { database, internalTls }),
+          { name: "NFS_BACKENDS", value: withNfsDriver(backends).join(" ") },
+        ],
         // Last in an upgrade: it would accept requests that the others cannot carry out yet.
         dependsOn: Object.keys(consumers).map((name) => `StatefulSet/${name}`),
       }),

@@ -23,6 +23,12 @@ export const upstream: Upstream = {
     ],
   },
   forks: { "cinder-volume": [["DEFAULT", "enabled_backends"]] },
+  plugins: {
+    "DEFAULT.scheduler_default_filters": "cinder.scheduler.filters",
+    "DEFAULT.scheduler_default_weighers": "cinder.scheduler.weights",
+    "DEFAULT.backup_driver": { classes: "cinder.backup.drivers", named: "Driver$" },
+    "*.volume_driver": { classes: "cinder.volume.drivers", named: "Driver", also: ["cinder_nfs.NfsDriver"] },
+  },
   files: {
     "cinder.conf": {
       namespaces: ["cinder"],
@@ -105,6 +111,11 @@ export const upstream: Upstream = {
   skylinePages: true,
   tempest: { plugin: "cinder-tempest-plugin==1.17.0", available: "cinder" },
   workarounds: [
+    {
+      script: "cinder_api.py",
+      upstream: "The API accepts the extension of an attached NFS volume, which ends in `error_extending`",
+      seenIn: "2026.1",
+    },
     {
       script: "cinder_backup.py",
       upstream:

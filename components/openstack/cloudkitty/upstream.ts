@@ -27,6 +27,10 @@ export const upstream: Upstream = {
       ["orchestrator", "max_workers_reprocessing"],
     ],
   },
+  plugins: {
+    "fetcher.backend": "cloudkitty.fetchers",
+    "collect.collector": "cloudkitty.collector.backends",
+  },
   files: {
     "cloudkitty.conf": {
       namespaces: ["cloudkitty.common.config"],

@@ -23,6 +23,11 @@ export const upstream: Upstream = {
     "designate-worker": [["service:worker", "workers"]],
     "designate-mdns": [["service:mdns", "workers"]],
   },
+  plugins: {
+    "DEFAULT.quota_driver": "designate.quota",
+    "service:central.scheduler_filters": "designate.scheduler.filters",
+    "service:sink.enabled_notification_handlers": "designate.notification.handler",
+  },
   files: {
     "designate.conf": {
       namespaces: ["designate.conf"],
@@ -44,6 +49,7 @@ export const upstream: Upstream = {
   },
   heatResources: true,
   skylinePages: true,
+  horizonPlugin: "designatedashboard",
   tempest: {
     plugin: "designate-tempest-plugin==0.24.0",
     available: "designate",

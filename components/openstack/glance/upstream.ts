@@ -28,6 +28,9 @@ export const upstream: Upstream = {
     glance: [airship(tableReleases, { has: ["Ceph client"], lacks: ["boto3"] })],
   },
   forks: { "glance-api": [["DEFAULT", "workers"]] },
+  plugins: {
+    "image_import_opts.image_import_plugins": "glance.image_import.plugins",
+  },
   files: {
     "glance-api.conf": {
       namespaces: ["glance.api", "glance.store", "glance.multi_store"],

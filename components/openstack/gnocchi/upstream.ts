@@ -29,6 +29,10 @@ export const upstream: Upstream = {
     // One more is the janitor, which expunges deleted metrics.
     "gnocchi-metricd": [["metricd", "workers"], 1],
   },
+  plugins: {
+    "storage.driver": "gnocchi.storage",
+    "incoming.driver": "gnocchi.incoming",
+  },
   files: {
     "gnocchi.conf": { namespaces: ["gnocchi"] },
   },

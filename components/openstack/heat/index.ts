@@ -91,12 +91,12 @@ export function heat({
     trustee: "trustee",
     workloads: {
       // The engine does the work while they wait: with more threads, each request only waits longer for it.
-      api: wsgi(api, { port: endpoints.api.port, threads: 2, health: "/healthcheck", databases: [] }),
+      api: wsgi(api, { port: endpoints.api.port, threads: 3, health: "/healthcheck", databases: [] }),
       cfn: wsgi(
         `${cfn}:init_application`,
         {
           port: endpoints.cfn.port,
-          threads: 2,
+          threads: 3,
           health: "/healthcheck",
           databases: [],
           volumes: { programs: programs(`${cfn}.py`) },

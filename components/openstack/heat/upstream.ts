@@ -50,6 +50,7 @@ export const upstream: Upstream = {
     },
   },
   skylinePages: true,
+  horizonPlugin: "heat_dashboard",
   tempest: { plugin: "heat-tempest-plugin==2.5.0", available: "heat" },
   workarounds: [
     {

@@ -4,10 +4,10 @@ import { horizonPlugins } from "../../../releases/services";
 import type { Cache } from "../../infrastructure";
 import { cacheLogin } from "../../service/cache-access";
 import { objectStorageOrigin } from "../../service/ceph-settings";
-import { renderPolicies } from "../../service/configuration";
 import { browserUploads, type ServiceDescription, wsgi } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { authorityFile } from "../../service/internal-tls";
+import { policyCopies, type ShownService } from "../../service/policy-copies";
 import { environment, programs, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { portsOf } from "../../service/service-url";
@@ -17,6 +17,7 @@ import type { KeystoneSpec } from "../keystone/settings";
 import { networkOf, type NeutronSpec } from "../neutron/settings";
 import type { Network } from "../ovn/network";
 import { endpoints, type HorizonSpec } from "./definition";
+import { rulePresets } from "./rule-presets";
 import { defaultUploadSize, refuseLargerUploads, uploadFolder, uploadVolume } from "./uploads";
 
 /** `Given` is inferred: the configuration as it is written. */
@@ -91,16 +92,10 @@ const buildStaticFiles = (release = ""): string =>
     `touch ${builtMarker}`,
   ].join("; ");
 
-type ShownService = Pick<OpenStackService, "endpoints"> &
-  Partial<Pick<OpenStackService, "service" | "policies">>;
-
-/** Policies of the services under Horizon's names for them, so that it offers what the services would allow. */
-const policyCopies = (services: ShownService[]): Record<string, string> =>
-  Object.fromEntries(
-    services
-      .filter(({ policies = {} }) => Object.keys(policies).length > 0)
-      .map(({ service, policies }) => [`${service}_policy.yaml`, renderPolicies(policies!)]),
-  );
+/** Horizon's QoS page asks for rules that Neutron does not have, and that the rule `default` would grant to members. */
+const policyAliases = {
+  neutron: { create_qos_policy: "rule:create_policy", delete_qos_policy: "rule:delete_policy" },
+};
 
 /** A choice beside the form for names and passwords, for browsers, which know Keystone by its public address only. */
 const webLogin = (providers: string[], { publicUrl }: Pick<IdentityService, "publicUrl">) => ({
@@ -157,7 +152,9 @@ export function horizon({
 }) {
   const { hostname, protocol } = new URL(publicUrl);
   const secure = protocol === "https:";
-  const plugins = services.flatMap(({ service = "" }) => horizonPlugins[service] ?? []);
+  const unusedPlugins = Object.entries(horizonPlugins).flatMap(([name, plugin]) =>
+    services.some(({ service }) => service === name) ? [] : [plugin],
+  );
   const login = cache.login && cacheLogin(cache.login);
   const dashboard = wsgi(
     "horizon_wsgi:load",
@@ -199,7 +196,7 @@ export function horizon({
           { name: "DJANGO_SETTINGS_MODULE", value: "openstack_dashboard.settings" },
           { name: "PYTHONPATH", value: "/programs" },
           { name: "OS_SETTINGS__SECRET_KEY", secret: "horizon-secret-key", key: "password" },
-          ...(plugins.length > 0 ? [{ name: "LOCAL_PLUGINS", value: plugins.join(" ") }] : []),
+          { name: "UNUSED_PLUGINS", value: unusedPlugins.join(" ") },
           ...(login?.env ?? []),
         ],
         volumes: {
@@ -217,7 +214,7 @@ export function horizon({
     },
     secrets: { "secret-key": "password" },
     migrations: {},
-    texts: policyCopies(services),
+    texts: policyCopies(services, policyAliases),
     egress: objectStorageEgress(objectStorage),
     peers: portsOf(services),
     config: config("horizon", {
@@ -264,6 +261,9 @@ export function horizon({
           CONSOLE_TYPE: consoles ? "VNC" : "",
           OPENSTACK_CINDER_FEATURES: { enable_backup: volumeBackups },
           ...(network ? { OPENSTACK_NEUTRON_NETWORK: networkChoices(network) } : {}),
+          SECURITY_GROUP_RULES: rulePresets,
+          // Heat uses trusts, and ignores the password.
+          OPENSTACK_HEAT_STACK: { enable_user_pass: false },
           STATIC_ROOT: files,
           FILE_UPLOAD_TEMP_DIR: uploadFolder,
           // Django's own loggers would write to nobody but administrators, by mail.

@@ -47,6 +47,12 @@ export const upstream: Upstream = {
   },
   workarounds: [
     {
+      script: "horizon_actions.py",
+      upstream:
+        "Horizon reports an upload as a success before Glance has it, and offers actions that must fail",
+      seenIn: "2026.1",
+    },
+    {
       script: "horizon_compress.py",
       upstream: "django-compressor calls pyScss, which is not thread-safe, from four threads",
       fixedIn: "2025.1",

@@ -3,6 +3,22 @@ import { during, flag, text, texts } from "../../../releases/catalogue/option-ty
 import { airship, tableReleases } from "../../../releases/publishers";
 import type { Upstream } from "../../service/definition";
 
+const interfaces = [
+  "bios",
+  "boot",
+  "console",
+  "deploy",
+  "firmware",
+  "inspect",
+  "management",
+  "network",
+  "power",
+  "raid",
+  "rescue",
+  "storage",
+  "vendor",
+];
+
 export const upstream: Upstream = {
   packages: {
     ironic: {
@@ -18,6 +34,16 @@ export const upstream: Upstream = {
   },
   images: {
     ironic: [airship(tableReleases, { lacks: ["mkisofs"] })],
+  },
+  plugins: {
+    "DEFAULT.enabled_hardware_types": "ironic.hardware.types",
+    "dhcp.dhcp_provider": "ironic.dhcp",
+    ...Object.fromEntries(
+      interfaces.flatMap((name) => [
+        [`DEFAULT.enabled_${name}_interfaces`, `ironic.hardware.interfaces.${name}`],
+        [`DEFAULT.default_${name}_interface`, `ironic.hardware.interfaces.${name}`],
+      ]),
+    ),
   },
   files: {
     "inspector.conf": {
@@ -84,6 +110,7 @@ export const upstream: Upstream = {
   },
   heatResources: true,
   skylinePages: true,
+  horizonPlugin: "ironic_ui",
   tempest: {
     plugin: "ironic-tempest-plugin==2.13.0",
     available: "ironic",

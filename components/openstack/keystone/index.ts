@@ -163,7 +163,13 @@ type Given = Pick<
 > & { internalTls?: object; release?: string; cache?: Pick<Cache, "login"> };
 
 function apiWorkload(release = ""): Workload {
-  const options = { port: apiPort, health: "/healthcheck", replicaReads: { keystone: "all" } } as const;
+  const options = {
+    port: apiPort,
+    health: "/healthcheck",
+    threads: 2,
+    loadPolicies: "keystone_totp:load_policies",
+    replicaReads: { keystone: "all" },
+  } as const;
   return release < "2024.2"
     ? wsgi("keystone_api:application=", { ...options, volumes: { programs: programs("keystone_api.py") } })
     : wsgi("keystone_totp:load", { ...options, volumes: { programs: programs("keystone_totp.py") } });

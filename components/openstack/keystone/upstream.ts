@@ -16,6 +16,14 @@ export const upstream: Upstream = {
   images: {
     keystone: [airship(tableReleases)],
   },
+  plugins: {
+    "identity.driver": "keystone.identity",
+    "assignment.driver": "keystone.assignment",
+    "resource.driver": "keystone.resource",
+    "catalog.driver": "keystone.catalog",
+    "token.provider": "keystone.token.provider",
+    "unified_limit.enforcement_model": "keystone.unified_limit.model",
+  },
   files: {
     "keystone.conf": {
       namespaces: ["keystone"],

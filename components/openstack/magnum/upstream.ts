@@ -36,6 +36,7 @@ export const upstream: Upstream = {
   },
   heatResources: true,
   skylinePages: true,
+  horizonPlugin: "magnum_ui",
   tempest: {
     plugin: "magnum-tempest-plugin==2.7.0",
     available: "magnum",

@@ -51,7 +51,6 @@ export const upstream: Upstream = {
     },
   },
   skylinePages: true,
-  // It asks Keystone on every page whether the cloud has the service.
   horizonPlugin: "masakaridashboard",
   workarounds: [
     {

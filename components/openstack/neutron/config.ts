@@ -12,8 +12,10 @@ import type { NeutronSurroundings } from "./index";
 /** Those of Neutron's own that OVN does: https://docs.openstack.org/neutron/latest/ovn/gaps.html says which it does not. */
 const servicePlugins = ["ovn-router", "qos", "trunk", "segments", "port_forwarding", "log"];
 
-/** Requests that a process of the API works on at a time until 2024.2; since then it is uwsgi's. */
+/** Requests that a process of the API works on at a time. In 2025.1 and 2025.2, it has only one thread. */
 export const requestsPerWorker = 2;
+
+export const defaultDnsDomain = "openstack.internal.";
 
 /** 2026.1 has renamed the option. The new name would take precedence over a user's value under the old one. */
 const projectNetworkTypes = ({ release, config: given }: NeutronSurroundings): string =>
@@ -40,7 +42,7 @@ export function neutronConfig(args: NeutronSurroundings) {
         rpc_workers: 0,
         rpc_state_report_workers: 0,
         dhcp_agent_notification: false,
-        dns_domain: "openstack.internal.",
+        dns_domain: defaultDnsDomain,
         ...(mtus.global === undefined ? {} : { global_physnet_mtu: mtus.global }),
         ...(args.named ? { external_dns_driver: "designate" } : {}),
       },

@@ -10,7 +10,7 @@ import { environment } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { Ovn } from "../ovn";
 import type { Network } from "../ovn/network";
-import { neutronConfig } from "./config";
+import { defaultDnsDomain, neutronConfig } from "./config";
 import { endpoints } from "./definition";
 import { metrics } from "./metrics";
 import { policies } from "./policies";
@@ -32,10 +32,13 @@ export class Neutron<const Given = {}> extends OpenStackService {
   readonly metadataSecret = metadata.name;
   /** What makes its networks. */
   readonly ovn: Ovn;
+  /** The domain that DNS and DHCP give to instances, without a final dot. */
+  readonly dnsDomain: string;
 
   constructor(name: string, args: NeutronArgs<Given>, opts?: pulumi.ComponentResourceOptions) {
     super("Neutron", name, neutron(args), { ...args, after: args.ovn.ready }, opts);
     this.ovn = args.ovn;
+    this.dnsDomain = dnsDomainOf(args);
   }
 
   /** What `metadataSecret` holds. */
@@ -72,6 +75,9 @@ function installOvn(context: InstallContext<NeutronSpec>): Ovn {
   };
   return new Ovn("ovn", args, infrastructure.opts);
 }
+
+const dnsDomainOf = ({ config }: Pick<NeutronArgs, "config">): string =>
+  (config?.["neutron.conf"]?.DEFAULT?.dns_domain ?? defaultDnsDomain).replace(/\.$/, "");
 
 const metadata = { name: "neutron-metadata", key: "password" };
 

@@ -36,6 +36,15 @@ export const upstream: Upstream = {
       ["DEFAULT", "rpc_state_report_workers"],
     ],
   },
+  plugins: {
+    "DEFAULT.core_plugin": "neutron.core_plugins",
+    "DEFAULT.service_plugins": "neutron.service_plugins",
+    "DEFAULT.ipam_driver": "neutron.ipam_drivers",
+    "DEFAULT.external_dns_driver": "neutron.services.external_dns_drivers",
+    "ml2.type_drivers": "neutron.ml2.type_drivers",
+    "ml2.mechanism_drivers": "neutron.ml2.mechanism_drivers",
+    "ml2.extension_drivers": "neutron.ml2.extension_drivers",
+  },
   files: {
     "dhcp_agent.ini": { namespaces: ["neutron.base.agent", "neutron.az.agent", "neutron.dhcp.agent"], base },
     "l3_agent.ini": { namespaces: ["neutron.base.agent", "neutron.az.agent", "neutron.l3.agent"], base },

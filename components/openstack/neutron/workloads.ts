@@ -51,6 +51,7 @@ export function neutronWorkloads(args: NeutronSurroundings): Record<string, Work
     ...common,
     ...port,
     leave,
+    ...(args.release >= "2026.1" && { threads: requestsPerWorker, loadPolicies: "neutron.policy:init" }),
     volumes: { ...common.volumes, programs: programs("neutron_api.py") },
     // Each worker registers in the table ovn_hash_ring.
     stateless: false,

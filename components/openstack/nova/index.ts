@@ -7,7 +7,14 @@ import type { Credentials } from "../../infrastructure/credentials";
 import { untilListening } from "../../service/await-connections";
 import { poolFor } from "../../service/ceph-settings";
 import { environmentName } from "../../service/configuration";
-import { consumer, type Pod, type ServiceDescription, type Workload, wsgi } from "../../service/description";
+import {
+  consumer,
+  type Pod,
+  type ServiceDescription,
+  type Workload,
+  wsgi,
+  type WsgiOptions,
+} from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
 import { keyManager, keyManagerClient } from "../../service/key-manager";
 import { environment, programs, pythonCommand } from "../../service/program";
@@ -23,19 +30,19 @@ import { bareMetal } from "./bare-metal";
 import { diskAccess } from "./ceph";
 import { type Compute, type ComputeGroup, computeOptions, computeWorkloads, groupFiles } from "./compute";
 import { endpoints } from "./definition";
+import { filterOptions, type Scheduling } from "./filters";
 import { metrics } from "./metrics";
 import { consolePorts } from "./libvirt";
 import { certificates, certificatesJob, serversMove } from "./migration";
 import { nodeCertificates } from "./node-certificates";
 import { policies } from "./policies";
 import { apiFile, programFiles, schedulerFile } from "./program-files";
-import { reservationFilters } from "./reservations";
 import { scaleDownGuard, scaleDownGuardPolicy } from "./scale-down-guard";
 import { computeOf, libvirtImageOf, type NovaSpec } from "./settings";
 import { usesVencrypt, vencryptClient } from "./vencrypt";
 
 /** `Given` is inferred: the configuration as it is written. */
-export interface NovaArgs<Given = {}> extends OpenStackServiceArgs<Checked<"nova", Given>> {
+export interface NovaArgs<Given = {}> extends OpenStackServiceArgs<Checked<"nova", Given>>, Scheduling {
   keystone: IdentityService;
   /** What runs servers on the nodes. */
   compute: Compute;
@@ -45,12 +52,14 @@ export interface NovaArgs<Given = {}> extends OpenStackServiceArgs<Checked<"nova
   console?: "novnc" | "none";
   /** Whether it hands out the machines of Ironic as well. Default: false. */
   bareMetal?: boolean;
-  /** Whether Blazar reserves its hosts and servers. Default: false. */
-  reservations?: boolean;
   /** Whether a new cloud gets the flavors m1.tiny to m1.xlarge. Default: true. */
   defaultFlavors?: boolean;
   /** Its agents ask for the instances' metadata. */
-  neutron: { readonly metadataSecret: string; readonly metadataCredentials: Credentials };
+  neutron: {
+    readonly metadataSecret: string;
+    readonly metadataCredentials: Credentials;
+    readonly dnsDomain?: string;
+  };
 }
 
 /** Nova: servers. https://docs.openstack.org/nova/latest/ */
@@ -88,6 +97,7 @@ export class Nova<const Given = {}> extends OpenStackService {
         neutron: get("neutron"),
         bareMetal: services.includes("ironic"),
         reservations: services.includes("blazar"),
+        declared: spec.settings.resources,
         defaultFlavors: spec.settings.resources.flavors === undefined,
       },
       opts,
@@ -149,21 +159,19 @@ export type NovaSurroundings = Pick<
   NovaArgs,
   "namespace" | "region" | "exposed" | "config" | "workers" | "replicas" | "patches" | "purgeAfterDays"
 > &
-  Pick<
-    NovaArgs,
-    "compute" | "computeGroups" | "console" | "bareMetal" | "reservations" | "defaultFlavors"
-  > & {
+  Pick<NovaArgs, "compute" | "computeGroups" | "console" | "bareMetal" | "defaultFlavors"> &
+  Scheduling & {
     keystone: Pick<IdentityService, "internalUrl">;
-    neutron: Pick<NovaArgs["neutron"], "metadataSecret">;
+    neutron: Pick<NovaArgs["neutron"], "metadataSecret" | "dnsDomain">;
     internalTls?: object;
     release?: string;
     image?: string;
   };
 
-/** 2026.1 has removed the factory functions. */
+/** 2026.1 has removed the factory functions, and runs the APIs without eventlet. */
 const wsgiApplications = (
   release = "",
-): { api: string; metadata: string; apiVolumes?: Workload["volumes"] } =>
+): { api: string; metadata: string; apiOptions?: Omit<WsgiOptions, "port"> } =>
   release < "2026.1"
     ? {
         api: "nova.api.openstack.compute.wsgi:init_application",
@@ -172,7 +180,11 @@ const wsgiApplications = (
     : {
         api: "nova_api:application=",
         metadata: "nova.wsgi.metadata:application=",
-        apiVolumes: { programs: programs("nova_api.py") },
+        apiOptions: {
+          threads: 2,
+          loadPolicies: "nova.policy:init",
+          volumes: { programs: programs("nova_api.py") },
+        },
       };
 
 export function nova(args: NovaSurroundings) {
@@ -214,9 +226,8 @@ export function nova(args: NovaSurroundings) {
     workloads: {
       // No StatefulSets as the ones below: they take no messages but replies, and scale with their load.
       api: {
-        ...wsgi(applications.api, { port: endpoints.api.port, health: "/" }),
+        ...wsgi(applications.api, { port: endpoints.api.port, health: "/", ...applications.apiOptions }),
         env: api("nova-api", ofApis, args.release),
-        volumes: applications.apiVolumes,
         // Never `nova`, which cell0 would inherit: scripts/nova_api.py.
         replicaReads: { nova_api: "all" },
         caBundle: limits,
@@ -225,7 +236,11 @@ export function nova(args: NovaSurroundings) {
       },
       // For Neutron's agents on the nodes. It has no address outside of the cluster, and believes who knows the secret.
       metadata: {
-        ...wsgi(applications.metadata, { port: 8775, health: "/" }),
+        ...wsgi(applications.metadata, {
+          port: 8775,
+          health: "/",
+          threads: applications.apiOptions?.threads,
+        }),
         env: [...api("nova-metadata", ofApis, args.release), sharedSecret],
         files: ofApis,
         ...afterConductor,
@@ -310,11 +325,15 @@ export function nova(args: NovaSurroundings) {
           // An hour, at 3 s each, for Cinder to copy an image to a boot volume. The default is 3 minutes.
           block_device_allocate_retries: 1200,
         },
-        // Otherwise a database error yields an empty list, from which a drain or Masakari concludes that a node has no instances.
-        api: { list_records_by_skipping_down_cells: false },
+        api: {
+          // Otherwise a database error yields an empty list, from which a drain or Masakari concludes that a node has no instances.
+          list_records_by_skipping_down_cells: false,
+          // The domain of the host name in the metadata.
+          ...(neutron.dnsDomain !== undefined && { dhcp_domain: neutron.dnsDomain }),
+        },
         conductor: { workers },
         scheduler: { workers, discover_hosts_in_cells_interval: 60 },
-        ...(args.reservations ? { filter_scheduler: reservationFilters } : {}),
+        filter_scheduler: filterOptions(args, args.config?.["nova.conf"]?.filter_scheduler?.enabled_filters),
         // Programs of two releases run side by side while nodes are updated.
         upgrade_levels: { compute: "auto" },
         vnc: {

@@ -23,6 +23,7 @@ const scheduler: OwnGroups = {
   shared: {
     max_attempts: same,
     enabled_filters: withoutAffinity,
+    available_filters: same,
     weight_classes: same,
     track_instance_changes: same,
     pci_in_placement: same,

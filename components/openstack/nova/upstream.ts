@@ -19,6 +19,22 @@ export const upstream: Upstream = {
     "nova-conductor": [["conductor", "workers"]],
     "nova-scheduler": [["scheduler", "workers"]],
   },
+  plugins: {
+    "filter_scheduler.enabled_filters": {
+      classes: "nova.scheduler.filters",
+      named: "Filter$|Isolation$",
+      bare: true,
+    },
+    "filter_scheduler.available_filters": {
+      classes: "nova.scheduler.filters",
+      named: "Filter$|Isolation$|^all_filters$",
+      also: ["blazarnova.scheduler.filters.blazar_filter.BlazarFilter"],
+    },
+    "filter_scheduler.weight_classes": {
+      classes: "nova.scheduler.weights",
+      named: "Weigher$|^all_weighers$",
+    },
+  },
   files: {
     "nova.conf": {
       namespaces: ["nova.conf"],
@@ -54,6 +70,16 @@ export const upstream: Upstream = {
     {
       script: "allocation_ratios.py",
       upstream: "Nova keeps an allocation ratio after its option is removed",
+      seenIn: "2026.1",
+    },
+    {
+      script: "ephemeral_disks.py",
+      upstream: "All ephemeral disks of one size get the file system of the first",
+      seenIn: "2026.1",
+    },
+    {
+      script: "guest_formats.py",
+      upstream: "The API accepts a `guest_format` with which the instance ends in ERROR",
       seenIn: "2026.1",
     },
     {

@@ -35,6 +35,15 @@ export const upstream: Upstream = {
       1,
     ],
   },
+  plugins: {
+    "api_settings.enabled_provider_drivers": "octavia.api.drivers",
+    "driver_agent.enabled_provider_agents": "octavia.driver_agent.provider_agents",
+    "certificates.cert_manager": "octavia.cert_manager",
+    "controller_worker.amphora_driver": "octavia.amphora.drivers",
+    "controller_worker.compute_driver": "octavia.compute.drivers",
+    "controller_worker.network_driver": "octavia.network.drivers",
+    "controller_worker.statistics_drivers": "octavia.statistics.drivers",
+  },
   files: {
     "octavia.conf": {
       namespaces: ["octavia", "octavia.api.drivers.ovn"],
@@ -50,6 +59,7 @@ export const upstream: Upstream = {
   },
   heatResources: true,
   skylinePages: true,
+  horizonPlugin: "octavia_dashboard",
   tempest: {
     plugin: "octavia-tempest-plugin==3.0.0",
     available: "load_balancer",

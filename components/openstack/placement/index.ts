@@ -25,7 +25,9 @@ export const placement = {
   catalog: [{ type: endpoints.api.type, name: "placement", workload: "api" }],
   needsAdmin: false,
   databases: { placement: "placement_database" },
-  workloads: { api: wsgi("placement.wsgi:init_application", { port: endpoints.api.port, health: "/" }) },
+  workloads: {
+    api: wsgi("placement.wsgi:init_application", { port: endpoints.api.port, health: "/", threads: 2 }),
+  },
   checksUpgrades: true,
   migrations: { "db-sync": [`${environment}/bin/placement-manage`, "db", "sync"] },
   jobOptions: {},

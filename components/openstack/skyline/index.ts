@@ -5,6 +5,7 @@ import { caBundleFile } from "../../service/ca-bundle";
 import { objectStorageOrigin } from "../../service/ceph-settings";
 import { browserUploads, type Pod, type ServiceDescription } from "../../service/description";
 import type { InstallContext } from "../../service/install-context";
+import { policyCopies, type ShownService } from "../../service/policy-copies";
 import { environment, portBehindProxy, PROGRAMS, pythonCommand } from "../../service/program";
 import { type IdentityService, OpenStackService, type OpenStackServiceArgs } from "../../service/service";
 import { originOf, portsOf } from "../../service/service-url";
@@ -75,7 +76,7 @@ export function skyline({
   internalTls?: object;
   release?: string;
   keystone: Pick<IdentityService, "internalUrl">;
-  services: Pick<OpenStackService, "endpoints">[];
+  services: ShownService[];
 }) {
   const secure = publicUrl.startsWith("https:");
   const urls: Record<string, string> = Object.assign({}, ...services.map(({ endpoints }) => endpoints));
@@ -94,6 +95,7 @@ export function skyline({
     paths.push([`${nginx_prefix}/${region.toLowerCase()}/${swift}`, `${objectStorage}/swift`]);
   const hasTlsUpstreams = Boolean(internalTls) || objectStorage?.startsWith("https:");
   const authority = caBundleFile({ internalTls, gatewayCa }) ?? "/etc/ssl/certs/ca-certificates.crt";
+  const policies = policyCopies(services);
   // Since 2025.2 it passes the URL to SQLAlchemy, whose default driver is not installed.
   const dialect = release < "2025.2" ? "mysql" : "mysql+pymysql";
   return {
@@ -141,6 +143,7 @@ export function skyline({
         awaitsDatabase: true,
         stateless: true,
         ...programs,
+        files: ["skyline.yaml", ...Object.keys(policies)],
       },
     },
     migrations: {},
@@ -151,6 +154,7 @@ export function skyline({
     egress: objectStorageEgress(objectStorage),
     peers: [apiPort, ...portsOf(services)],
     texts: {
+      ...policies,
       "nginx.conf": nginxConfiguration({
         ...{ ...files, workers, secure },
         ...(hasTlsUpstreams && { authority }),
@@ -167,6 +171,7 @@ export function skyline({
           log_dir: "/dev",
           log_file: "stdout",
           ssl_enabled: secure,
+          policy_file_path: "/etc/skyline",
         },
         openstack: {
           keystone_url: `${keystone.internalUrl}/v3/`,

@@ -5,6 +5,7 @@ Heat's and those built on WSME, ignore a body without CONTENT_LENGTH, so the bod
 
 Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
        APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+       --set=load-policies=MODULE:FUNCTION is called before the first request
        --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
 """
 
@@ -82,3 +83,5 @@ def with_content_length(api: Application) -> Application:
 
 
 application = with_content_length(load(uwsgi.opt["application"].decode()))
+if "load-policies" in uwsgi.opt:
+    load(uwsgi.opt["load-policies"].decode())

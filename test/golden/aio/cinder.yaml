@@ -43,7 +43,7 @@ spec:
             - --http-socket=0.0.0.0:18776
             - --wsgi-file=/programs/wsgi_loader.py
             - --processes=1
-            - --threads=1
+            - --threads=2
             - --master
             - --need-app
             - --lazy-apps
@@ -56,7 +56,8 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
-            - --set=application=cinder.wsgi.wsgi:initialize_application
+            - --set=load-policies=cinder.policy:init
+            - --set=application=cinder_api:load
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -99,6 +100,8 @@ spec:
                   name: cinder-keystone
             - name: OS_COORDINATION__BACKEND_URL
               value: mysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder
+            - name: NFS_BACKENDS
+              value: files
           image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -168,6 +171,8 @@ spec:
               value: "18776"
             - name: REQUESTS
               value: "1"
+            - name: RESERVE
+              value: "true"
           image: genestack.local/haproxy:3.0
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -270,6 +275,8 @@ spec:
                   name: cinder-keystone
             - name: OS_COORDINATION__BACKEND_URL
               value: mysql://cinder:$(DATABASE_PASSWORD)@database.openstack.svc:3306/cinder
+            - name: NFS_BACKENDS
+              value: files
           image: genestack.local/openstack:2026.1
           imagePullPolicy: IfNotPresent
           name: await-connections
@@ -346,14 +353,14 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-26c319dac253
+                  name: cinder-conf-1dfdbeb5abe9
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: cinder-api-programs-1e6f51a7e5f7
+                  name: cinder-api-programs-42e7071003b2
         - emptyDir: {}
           name: state
 ---
@@ -582,7 +589,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-26c319dac253
+                  name: cinder-conf-1dfdbeb5abe9
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - name: helpers
@@ -790,7 +797,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-26c319dac253
+                  name: cinder-conf-1dfdbeb5abe9
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - name: programs
@@ -1019,7 +1026,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-26c319dac253
+                  name: cinder-conf-1dfdbeb5abe9
               - configMap:
                   name: cinder-files-shares-17133cd00888
         - name: helpers
@@ -1369,7 +1376,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: cinder-conf-26c319dac253
+                      name: cinder-conf-1dfdbeb5abe9
                   - configMap:
                       name: cinder-files-shares-17133cd00888
             - emptyDir: {}
@@ -1611,7 +1618,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: cinder-conf-26c319dac253
+                      name: cinder-conf-1dfdbeb5abe9
                   - configMap:
                       name: cinder-files-shares-17133cd00888
             - name: programs
@@ -2972,7 +2979,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-1e6f51a7e5f7
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-42e7071003b2
 apiVersion: v1
 data:
   advisories.py: |
@@ -3047,6 +3054,36 @@ data:
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
+  cinder_api.py: |
+    """Cinder's API for uWSGI, which refuses to extend an attached volume of the backends in NFS_BACKENDS.
+
+    The NFS driver refuses that only after the API has accepted it. The volume then stays in `error_extending`, which its owner
+    cannot reset.
+    """
+
+    import os
+    from typing import Any
+
+    from cinder.wsgi import wsgi
+
+
+    def load() -> Any:
+        application = wsgi.initialize_application()
+
+        # After the application, which registers the objects that these modules read.
+        from cinder import exception
+        from cinder.volume import volume_utils
+        from cinder.volume.api import API
+
+        extend = API._extend
+
+        def extend_if_possible(api: Any, context: Any, volume: Any, new_size: int, attached: bool = False) -> None:
+            if attached and volume_utils.extract_host(volume.host).partition("@")[2] in os.environ["NFS_BACKENDS"].split():
+                raise exception.InvalidVolume(reason="A volume of this type cannot be extended while it is attached. Detach it first.")
+            extend(api, context, volume, new_size, attached)
+
+        API._extend = extend_if_possible
+        return application
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -3064,6 +3101,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -3147,8 +3187,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -3302,6 +3355,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=load-policies=MODULE:FUNCTION is called before the first request
            --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
@@ -3379,6 +3433,8 @@ data:
 
 
     application = with_content_length(load(uwsgi.opt["application"].decode()))
+    if "load-policies" in uwsgi.opt:
+        load(uwsgi.opt["load-policies"].decode())
 immutable: true
 kind: ConfigMap
 metadata:
@@ -3388,7 +3444,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-api-programs-1e6f51a7e5f7
+  name: cinder-api-programs-42e7071003b2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-backup-programs-9019f3d25c47
@@ -3554,7 +3610,7 @@ metadata:
   name: cinder-backup-programs-9019f3d25c47
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-26c319dac253
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-1dfdbeb5abe9
 apiVersion: v1
 data:
   cinder.conf: |
@@ -3576,7 +3632,7 @@ data:
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [oslo_messaging_rabbit]
     rabbit_quorum_queue = true
@@ -3672,7 +3728,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-conf-26c319dac253
+  name: cinder-conf-1dfdbeb5abe9
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-connected-py-3b29902a4fbc
@@ -3873,7 +3929,7 @@ data:
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [oslo_messaging_rabbit]
     rabbit_quorum_queue = true

@@ -163,7 +163,9 @@ spec:
             - name: PROGRAM_PORT
               value: "19292"
             - name: REQUESTS
-              value: "64"
+              value: "63"
+            - name: RESERVE
+              value: "true"
             - name: UPLOADS
               value: METH_PUT { path_end /file /stage } { req.fhdr(Content-Type,1) -m beg application/octet-stream }
             - name: UPLOAD_REQUESTS
@@ -260,7 +262,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: glance-api-programs-72815787a38c
+                  name: glance-api-programs-30d073920e3f
 ---
 # kubernetes:autoscaling/v2:HorizontalPodAutoscaler glance-chart/HorizontalPodAutoscaler/openstack/glance-api
 apiVersion: autoscaling/v2
@@ -1647,7 +1649,7 @@ metadata:
   name: glance-api-conf-dd1bfd740f6d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-72815787a38c
+# kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-api-programs-30d073920e3f
 apiVersion: v1
 data:
   advisories.py: |
@@ -1799,6 +1801,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -1882,8 +1887,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -2038,7 +2056,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: glance
     app.kubernetes.io/part-of: genestack
-  name: glance-api-programs-72815787a38c
+  name: glance-api-programs-30d073920e3f
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap glance-chart/ConfigMap/openstack/glance-db-sh-cff34fe6313a

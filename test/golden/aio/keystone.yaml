@@ -42,7 +42,7 @@ spec:
             - --http-socket=0.0.0.0:15000
             - --wsgi-file=/programs/wsgi_loader.py
             - --processes=1
-            - --threads=1
+            - --threads=2
             - --master
             - --need-app
             - --lazy-apps
@@ -55,6 +55,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=load-policies=keystone_totp:load_policies
             - --set=application=keystone_totp:load
           env:
             - name: DATABASE_PASSWORD
@@ -150,6 +151,8 @@ spec:
               value: "15000"
             - name: REQUESTS
               value: "1"
+            - name: RESERVE
+              value: "true"
           image: genestack.local/haproxy:3.0
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -247,7 +250,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: keystone-api-programs-ac964655a226
+                  name: keystone-api-programs-cdbdba595bfe
         - emptyDir: {}
           name: state
 ---
@@ -1881,7 +1884,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-ac964655a226
+# kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-api-programs-cdbdba595bfe
 apiVersion: v1
 data:
   advisories.py: |
@@ -2030,6 +2033,7 @@ data:
     from collections.abc import Iterable
 
     from keystone.auth.core import UserMFARulesValidator
+    from keystone.common.rbac_enforcer.enforcer import RBACEnforcer
     from keystone.server import wsgi
 
     meets_rules = UserMFARulesValidator.check_auth_methods_against_rules
@@ -2042,6 +2046,13 @@ data:
     UserMFARulesValidator.check_auth_methods_against_rules = staticmethod(is_sufficient)
 
     load = wsgi.initialize_public_application
+
+
+    def load_policies() -> None:
+        enforcer = RBACEnforcer()
+        # As it does by itself during a request.
+        enforcer.suppress_deprecation_warnings = True
+        enforcer._enforcer.load_rules()
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -2079,6 +2090,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -2162,8 +2176,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -2317,6 +2344,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=load-policies=MODULE:FUNCTION is called before the first request
            --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
@@ -2394,6 +2422,8 @@ data:
 
 
     application = with_content_length(load(uwsgi.opt["application"].decode()))
+    if "load-policies" in uwsgi.opt:
+        load(uwsgi.opt["load-policies"].decode())
 immutable: true
 kind: ConfigMap
 metadata:
@@ -2403,7 +2433,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: keystone
     app.kubernetes.io/part-of: genestack
-  name: keystone-api-programs-ac964655a226
+  name: keystone-api-programs-cdbdba595bfe
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap keystone-chart/ConfigMap/openstack/keystone-bootstrap-programs-5141ca2708f5

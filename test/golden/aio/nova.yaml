@@ -442,7 +442,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-4c10fe8f70d0
+                  name: nova-conf-dc490818c4b3
               - configMap:
                   name: nova-compute-conf-1002300cf124
         - hostPath:
@@ -489,7 +489,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-eae8f72c59dc
+                  name: nova-compute-programs-0e925be02b66
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -888,7 +888,7 @@ spec:
             - --http-socket=0.0.0.0:18774
             - --wsgi-file=/programs/wsgi_loader.py
             - --processes=1
-            - --threads=1
+            - --threads=2
             - --master
             - --need-app
             - --lazy-apps
@@ -901,6 +901,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=load-policies=nova.policy:init
             - --set=application=nova_api:application=
           env:
             - name: DATABASE_PASSWORD
@@ -1031,6 +1032,8 @@ spec:
               value: "18774"
             - name: REQUESTS
               value: "1"
+            - name: RESERVE
+              value: "true"
           image: genestack.local/haproxy:3.0
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -1115,7 +1118,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-4c10fe8f70d0
+                  name: nova-conf-dc490818c4b3
               - configMap:
                   name: nova-api-conf-ce5838ed5f2c
               - configMap:
@@ -1124,7 +1127,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-c01b46a098c2
+                  name: nova-api-programs-05f340769958
         - emptyDir: {}
           name: state
 ---
@@ -1174,7 +1177,7 @@ spec:
             - --http-socket=0.0.0.0:18775
             - --wsgi-file=/programs/wsgi_loader.py
             - --processes=1
-            - --threads=1
+            - --threads=2
             - --master
             - --need-app
             - --lazy-apps
@@ -1320,6 +1323,8 @@ spec:
               value: "18775"
             - name: REQUESTS
               value: "1"
+            - name: RESERVE
+              value: "true"
           image: genestack.local/haproxy:3.0
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -1404,14 +1409,14 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-4c10fe8f70d0
+                  name: nova-conf-dc490818c4b3
               - configMap:
                   name: nova-api-conf-ce5838ed5f2c
         - name: programs
           projected:
             sources:
               - configMap:
-                  name: nova-metadata-programs-c70f89eb674b
+                  name: nova-metadata-programs-07affd0fb15e
         - emptyDir: {}
           name: state
 ---
@@ -1587,7 +1592,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-4c10fe8f70d0
+                  name: nova-conf-dc490818c4b3
         - emptyDir: {}
           name: state
         - name: vencrypt
@@ -2073,7 +2078,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-4c10fe8f70d0
+                  name: nova-conf-dc490818c4b3
         - name: programs
           projected:
             sources:
@@ -2412,9 +2417,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-4c10fe8f70d0
+                  name: nova-conf-dc490818c4b3
               - configMap:
-                  name: nova-scheduler-conf-5fd39041693f
+                  name: nova-scheduler-conf-dbafe5eee84e
         - name: programs
           projected:
             sources:
@@ -2795,7 +2800,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-4c10fe8f70d0
+                      name: nova-conf-dc490818c4b3
             - emptyDir: {}
               name: state
   schedule: 17 3 * * *
@@ -3039,7 +3044,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-4c10fe8f70d0
+                      name: nova-conf-dc490818c4b3
             - name: programs
               projected:
                 sources:
@@ -5134,7 +5139,7 @@ metadata:
   name: nova-api-conf-ce5838ed5f2c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-c01b46a098c2
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-05f340769958
 apiVersion: v1
 data:
   advisories.py: |
@@ -5209,6 +5214,27 @@ data:
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
+  guest_formats.py: |
+    """Makes Nova's API refuse an ephemeral disk whose file system the libvirt driver would refuse, with the instance in ERROR."""
+
+    from typing import Any
+
+    # LibvirtDriver.is_supported_fs_format
+    FILE_SYSTEMS = ("ext2", "ext3", "ext4", "xfs")
+
+
+    def patch_block_devices() -> None:
+        from nova import block_device, exception
+
+        from_api = block_device.BlockDeviceDict.from_api
+
+        def from_checked_request(request: dict[str, Any], image_uuid_specified: bool) -> Any:
+            device = from_api(request, image_uuid_specified)
+            if block_device.new_format_is_ephemeral(device) and device["guest_format"] not in (None, "", *FILE_SYSTEMS):
+                raise exception.InvalidBDMFormat(details=f"guest_format must be one of {', '.join(FILE_SYSTEMS)} or swap.")
+            return device
+
+        block_device.BlockDeviceDict.from_api = staticmethod(from_checked_request)
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -5232,6 +5258,7 @@ data:
     # First, because it monkey-patches the standard library.
     application = importlib.import_module("nova.wsgi.osapi_compute").application
 
+    from guest_formats import patch_block_devices
     from nova import context
     from nova.db.main import api
 
@@ -5252,6 +5279,7 @@ data:
         }
 
 
+    patch_block_devices()
     api._get_db_conf = cell_options
     # The application has connected to the cells while it started.
     context.CELL_CACHE.clear()
@@ -5301,6 +5329,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -5384,8 +5415,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -5539,6 +5583,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=load-policies=MODULE:FUNCTION is called before the first request
            --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
@@ -5616,6 +5661,8 @@ data:
 
 
     application = with_content_length(load(uwsgi.opt["application"].decode()))
+    if "load-policies" in uwsgi.opt:
+        load(uwsgi.opt["load-policies"].decode())
 immutable: true
 kind: ConfigMap
 metadata:
@@ -5625,7 +5672,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-c01b46a098c2
+  name: nova-api-programs-05f340769958
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a
@@ -5722,7 +5769,7 @@ metadata:
   name: nova-compute-conf-1002300cf124
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-eae8f72c59dc
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-0e925be02b66
 apiVersion: v1
 data:
   advisories.py: |
@@ -5931,6 +5978,40 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  ephemeral_disks.py: |
+    """Gives an ephemeral disk the file system that its `guest_format` names.
+
+    Nova names the formatted template after the cloud's default, so all disks of one size would get the file system of the first.
+    A live migration also formats a missing backing file with the default, which destroys any other file system above it.
+    """
+
+    import os
+    from typing import Any
+
+
+    def patch_ephemeral_disks() -> None:
+        import nova.conf
+        from nova.virt.libvirt import imagebackend, utils
+        from oslo_concurrency import processutils
+
+        cache = imagebackend.Image.cache
+
+        def has_backing_file(disk: Any) -> bool:
+            return isinstance(disk, imagebackend.Qcow2) and disk.exists() and bool(utils.get_disk_backing_file(disk.path))
+
+        def cache_by_file_system(disk: Any, fetch_func: Any, filename: str, *arguments: Any, **options: Any) -> None:
+            file_system = options.get("specified_fs")
+            # An existing disk needs the backing file that it names.
+            if file_system in (None, nova.conf.CONF.default_ephemeral_format) or has_backing_file(disk):
+                cache(disk, fetch_func, filename, *arguments, **options)
+                return
+            # Without another underscore, or the image cache would never remove the file.
+            cache(disk, fetch_func, filename + file_system, *arguments, **options)
+            if has_backing_file(disk):
+                processutils.execute("qemu-img", "convert", "-f", "qcow2", "-O", "qcow2", disk.path, f"{disk.path}.whole")
+                os.replace(f"{disk.path}.whole", disk.path)
+
+        imagebackend.Image.cache = cache_by_file_system
   image_cache.py: |
     """Keeps Nova's image cache from deleting a file that backs a disk on this node.
 
@@ -6025,6 +6106,7 @@ data:
     import nova.virt.driver
     from advisories import load as load_advisory_wrappers
     from allocation_ratios import patch_resource_tracker
+    from ephemeral_disks import patch_ephemeral_disks
     from image_cache import patch_image_cache
     from moved_lock import has_moved
 
@@ -6042,6 +6124,7 @@ data:
         resume = driver.resume_state_on_host_boot
         is_libvirt = type(driver).__name__ == "LibvirtDriver"
         if is_libvirt:
+            patch_ephemeral_disks()
             patch_image_cache()
             patch_resource_tracker()
 
@@ -6111,10 +6194,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-eae8f72c59dc
+  name: nova-compute-programs-0e925be02b66
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-4c10fe8f70d0
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-dc490818c4b3
 apiVersion: v1
 data:
   nova.conf: |
@@ -6129,13 +6212,13 @@ data:
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [database]
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [oslo_messaging_rabbit]
     rabbit_quorum_queue = true
@@ -6258,6 +6341,9 @@ data:
     barbican_region_name = RegionOne
     auth_endpoint = http://keystone-api.openstack.svc:5000/v3
     send_service_user_token = true
+
+    [api]
+    dhcp_domain = openstack.internal
 immutable: true
 kind: ConfigMap
 metadata:
@@ -6267,7 +6353,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-conf-4c10fe8f70d0
+  name: nova-conf-dc490818c4b3
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-connected-py-3b29902a4fbc
@@ -6534,13 +6620,13 @@ data:
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [database]
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [oslo_messaging_rabbit]
     rabbit_quorum_queue = true
@@ -6663,6 +6749,9 @@ data:
     barbican_region_name = RegionOne
     auth_endpoint = http://keystone-api.openstack.svc:5000/v3
     send_service_user_token = true
+
+    [api]
+    dhcp_domain = openstack.internal
 kind: ConfigMap
 metadata:
   labels:
@@ -6903,7 +6992,7 @@ metadata:
   name: nova-libvirt-programs-6ac2069b3adf
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-metadata-programs-c70f89eb674b
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-metadata-programs-07affd0fb15e
 apiVersion: v1
 data:
   advisories.py: |
@@ -7033,6 +7122,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -7116,8 +7208,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -7271,6 +7376,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=load-policies=MODULE:FUNCTION is called before the first request
            --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
@@ -7348,6 +7454,8 @@ data:
 
 
     application = with_content_length(load(uwsgi.opt["application"].decode()))
+    if "load-policies" in uwsgi.opt:
+        load(uwsgi.opt["load-policies"].decode())
 immutable: true
 kind: ConfigMap
 metadata:
@@ -7357,7 +7465,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-metadata-programs-c70f89eb674b
+  name: nova-metadata-programs-07affd0fb15e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2
@@ -8069,13 +8177,16 @@ metadata:
   name: nova-scale-down-guard-programs-9c2fe43d3a1a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scheduler-conf-5fd39041693f
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scheduler-conf-dbafe5eee84e
 apiVersion: v1
 data:
   nova-scheduler.conf: |
     [scheduler]
     workers = 1
     discover_hosts_in_cells_interval = 60
+
+    [filter_scheduler]
+    enabled_filters = ComputeFilter,ComputeCapabilitiesFilter,ImagePropertiesFilter,ServerGroupAntiAffinityFilter,ServerGroupAffinityFilter,SameHostFilter,DifferentHostFilter,NUMATopologyFilter,PciPassthroughFilter
 immutable: true
 kind: ConfigMap
 metadata:
@@ -8085,7 +8196,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-scheduler-conf-5fd39041693f
+  name: nova-scheduler-conf-dbafe5eee84e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-service-clean-programs-9cba104e0bce

@@ -43,7 +43,7 @@ spec:
             - --http-socket=0.0.0.0:18776
             - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
-            - --threads=1
+            - --threads=2
             - --master
             - --need-app
             - --lazy-apps
@@ -56,7 +56,8 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
-            - --set=application=cinder.wsgi.wsgi:initialize_application
+            - --set=load-policies=cinder.policy:init
+            - --set=application=cinder_api:load
           env:
             - name: DATABASE_PASSWORD
               valueFrom:
@@ -99,6 +100,8 @@ spec:
                   name: cinder-keystone
             - name: OS_COORDINATION__BACKEND_URL
               value: mysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: NFS_BACKENDS
+              value: ""
             - name: OS_DATABASE__SLAVE_CONNECTION
               value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__MYSQL_WSREP_SYNC_WAIT
@@ -177,7 +180,9 @@ spec:
             - name: PROGRAM_PORT
               value: "18776"
             - name: REQUESTS
-              value: "2"
+              value: "3"
+            - name: RESERVE
+              value: "true"
             - name: TLS
               value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
@@ -285,6 +290,8 @@ spec:
                   name: cinder-keystone
             - name: OS_COORDINATION__BACKEND_URL
               value: mysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3306/cinder?ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
+            - name: NFS_BACKENDS
+              value: ""
             - name: OS_DATABASE__SLAVE_CONNECTION
               value: mysql+pymysql://cinder:$(DATABASE_PASSWORD)@database-proxy.openstack.svc:3307/cinder?charset=utf8mb4&ssl_ca=/etc/database-tls/ca.crt&ssl_check_hostname=false
             - name: OS_DATABASE__MYSQL_WSREP_SYNC_WAIT
@@ -377,7 +384,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-e2fecf20399d
+                  name: cinder-conf-1266ccc1720e
         - name: database-tls
           secret:
             defaultMode: 288
@@ -390,7 +397,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-api-programs-e29357445476
+                  name: cinder-api-programs-17959e7b2543
         - emptyDir: {}
           name: state
 ---
@@ -586,7 +593,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-conf-e2fecf20399d
+                  name: cinder-conf-1266ccc1720e
         - name: database-tls
           secret:
             defaultMode: 288
@@ -957,7 +964,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: cinder-conf-e2fecf20399d
+                      name: cinder-conf-1266ccc1720e
             - name: database-tls
               secret:
                 defaultMode: 288
@@ -1220,7 +1227,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: cinder-conf-e2fecf20399d
+                      name: cinder-conf-1266ccc1720e
             - name: database-tls
               secret:
                 defaultMode: 288
@@ -2720,7 +2727,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-e29357445476
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-api-programs-17959e7b2543
 apiVersion: v1
 data:
   advisories.py: |
@@ -2795,6 +2802,36 @@ data:
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
+  cinder_api.py: |
+    """Cinder's API for uWSGI, which refuses to extend an attached volume of the backends in NFS_BACKENDS.
+
+    The NFS driver refuses that only after the API has accepted it. The volume then stays in `error_extending`, which its owner
+    cannot reset.
+    """
+
+    import os
+    from typing import Any
+
+    from cinder.wsgi import wsgi
+
+
+    def load() -> Any:
+        application = wsgi.initialize_application()
+
+        # After the application, which registers the objects that these modules read.
+        from cinder import exception
+        from cinder.volume import volume_utils
+        from cinder.volume.api import API
+
+        extend = API._extend
+
+        def extend_if_possible(api: Any, context: Any, volume: Any, new_size: int, attached: bool = False) -> None:
+            if attached and volume_utils.extract_host(volume.host).partition("@")[2] in os.environ["NFS_BACKENDS"].split():
+                raise exception.InvalidVolume(reason="A volume of this type cannot be extended while it is attached. Detach it first.")
+            extend(api, context, volume, new_size, attached)
+
+        API._extend = extend_if_possible
+        return application
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -2812,6 +2849,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -2895,8 +2935,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -3080,6 +3133,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=load-policies=MODULE:FUNCTION is called before the first request
            --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
@@ -3157,6 +3211,8 @@ data:
 
 
     application = with_content_length(load(uwsgi.opt["application"].decode()))
+    if "load-policies" in uwsgi.opt:
+        load(uwsgi.opt["load-policies"].decode())
 immutable: true
 kind: ConfigMap
 metadata:
@@ -3166,10 +3222,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-api-programs-e29357445476
+  name: cinder-api-programs-17959e7b2543
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-e2fecf20399d
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-1266ccc1720e
 apiVersion: v1
 data:
   cinder.conf: |
@@ -3186,7 +3242,7 @@ data:
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [oslo_messaging_rabbit]
     rabbit_quorum_queue = true
@@ -3281,7 +3337,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-conf-e2fecf20399d
+  name: cinder-conf-1266ccc1720e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-connected-py-3b29902a4fbc
@@ -3460,7 +3516,7 @@ data:
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [oslo_messaging_rabbit]
     rabbit_quorum_queue = true

@@ -478,7 +478,7 @@ spec:
     collation-server=utf8mb4_general_ci
     loose_character_set_collations=utf8mb3=utf8mb3_general_ci,utf8mb4=utf8mb4_general_ci
     loose_innodb_snapshot_isolation=OFF
-    max_connections=2000
+    max_connections=2400
     max_allowed_packet=256M
     wait_timeout=3600
     innodb_buffer_pool_size=2048M

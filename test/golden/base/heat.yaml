@@ -42,7 +42,7 @@ spec:
             - --http-socket=0.0.0.0:18004
             - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
-            - --threads=2
+            - --threads=3
             - --master
             - --need-app
             - --lazy-apps
@@ -158,7 +158,9 @@ spec:
             - name: PROGRAM_PORT
               value: "18004"
             - name: REQUESTS
-              value: "4"
+              value: "5"
+            - name: RESERVE
+              value: "true"
             - name: TLS
               value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
@@ -267,7 +269,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-api-programs-e29357445476
+                  name: heat-api-programs-bebbd8fa7388
         - emptyDir: {}
           name: state
 ---
@@ -315,7 +317,7 @@ spec:
             - --http-socket=0.0.0.0:18000
             - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
-            - --threads=2
+            - --threads=3
             - --master
             - --need-app
             - --lazy-apps
@@ -434,7 +436,9 @@ spec:
             - name: PROGRAM_PORT
               value: "18000"
             - name: REQUESTS
-              value: "4"
+              value: "5"
+            - name: RESERVE
+              value: "true"
             - name: TLS
               value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
@@ -543,7 +547,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: heat-cfn-programs-4508c323badb
+                  name: heat-cfn-programs-5edff1147881
         - emptyDir: {}
           name: state
 ---
@@ -2273,7 +2277,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-e29357445476
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-api-programs-bebbd8fa7388
 apiVersion: v1
 data:
   advisories.py: |
@@ -2365,6 +2369,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -2448,8 +2455,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -2633,6 +2653,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=load-policies=MODULE:FUNCTION is called before the first request
            --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
@@ -2710,6 +2731,8 @@ data:
 
 
     application = with_content_length(load(uwsgi.opt["application"].decode()))
+    if "load-policies" in uwsgi.opt:
+        load(uwsgi.opt["load-policies"].decode())
 immutable: true
 kind: ConfigMap
 metadata:
@@ -2719,10 +2742,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-api-programs-e29357445476
+  name: heat-api-programs-bebbd8fa7388
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-4508c323badb
+# kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-cfn-programs-5edff1147881
 apiVersion: v1
 data:
   advisories.py: |
@@ -2851,6 +2874,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -2934,8 +2960,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -3119,6 +3158,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=load-policies=MODULE:FUNCTION is called before the first request
            --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
@@ -3196,6 +3236,8 @@ data:
 
 
     application = with_content_length(load(uwsgi.opt["application"].decode()))
+    if "load-policies" in uwsgi.opt:
+        load(uwsgi.opt["load-policies"].decode())
 immutable: true
 kind: ConfigMap
 metadata:
@@ -3205,7 +3247,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: heat
     app.kubernetes.io/part-of: genestack
-  name: heat-cfn-programs-4508c323badb
+  name: heat-cfn-programs-5edff1147881
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap heat-chart/ConfigMap/openstack/heat-conf-d6787e9d53b4

@@ -71,6 +71,10 @@ spec:
                 secretKeyRef:
                   key: password
                   name: horizon-secret-key
+            - name: UNUSED_PLUGINS
+              value: designatedashboard octavia_dashboard masakaridashboard magnum_ui ironic_ui
+            - name: OS_OSLO_POLICY__ENFORCE_NEW_DEFAULTS
+              value: "true"
             - name: TOKEN_CACHE
               value: token-cache.openstack.svc
             - name: TOKEN_CACHE_PASSWORD
@@ -163,7 +167,9 @@ spec:
             - name: PROGRAM_PORT
               value: "18080"
             - name: REQUESTS
-              value: "16"
+              value: "15"
+            - name: RESERVE
+              value: "true"
             - name: TLS
               value: ssl crt /etc/certificate/tls.crt
             - name: UPLOADS
@@ -223,6 +229,10 @@ spec:
                 secretKeyRef:
                   key: password
                   name: horizon-secret-key
+            - name: UNUSED_PLUGINS
+              value: designatedashboard octavia_dashboard masakaridashboard magnum_ui ironic_ui
+            - name: OS_OSLO_POLICY__ENFORCE_NEW_DEFAULTS
+              value: "true"
             - name: TOKEN_CACHE
               value: token-cache.openstack.svc
             - name: TOKEN_CACHE_PASSWORD
@@ -323,11 +333,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-local-settings-py-cc88f3274ed0
+                  name: horizon-local-settings-py-0f4231bad474
               - configMap:
                   name: horizon-barbican-policy-yaml-9427d81068b2
               - configMap:
-                  name: horizon-neutron-policy-yaml-41d6ca7b0758
+                  name: horizon-neutron-policy-yaml-7a199496375d
               - configMap:
                   name: horizon-nova-policy-yaml-a649f1fc721c
               - configMap:
@@ -344,7 +354,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-dashboard-programs-11ccfeb26d77
+                  name: horizon-dashboard-programs-a6b406e657ce
         - emptyDir: {}
           name: state
         - name: token-cache
@@ -418,7 +428,7 @@ metadata:
   name: horizon-barbican-policy-yaml-9427d81068b2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-11ccfeb26d77
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-a6b406e657ce
 apiVersion: v1
 data:
   advisories.py: |
@@ -525,6 +535,47 @@ data:
             connection.close()
             raise ConnectionError(f"memcached at {host} refused the login: {response!r}")
         return connection
+  horizon_actions.py: |
+    """Makes Horizon offer only what can succeed, and report success only for what has."""
+
+    from typing import Any
+
+    from django.core.files.uploadedfile import UploadedFile
+    from django.http import HttpRequest
+
+
+    def await_image_uploads() -> None:
+        """Horizon answers first, and uploads in a thread whose failure nobody sees."""
+        from openstack_dashboard.api import glance
+
+        create = glance.image_create
+
+        def create_and_upload(request: HttpRequest, data: Any = None, **properties: Any) -> Any:
+            if not isinstance(data, UploadedFile):
+                return create(request, data=data, **properties)
+            image = create(request, **properties)
+            images = glance.glanceclient(request).images
+            try:
+                images.upload(image.id, data)
+            except Exception:
+                # Horizon has no form that could fill the empty image.
+                images.update(image.id, protected=False)
+                images.delete(image.id)
+                raise
+            return glance.image_get(request, image.id)
+
+        glance.image_create = create_and_upload
+
+
+    def hide_groups_without_type() -> None:
+        from openstack_dashboard.api import cinder
+        from openstack_dashboard.dashboards.project.volume_groups.tables import CreateGroup
+
+        def has_group_type(_action: object, request: HttpRequest, _datum: object = None) -> bool:
+            # Cinder keeps this type for migrated consistency groups.
+            return any(group_type.name != "default_cgsnapshot_type" for group_type in cinder.group_type_list(request))
+
+        CreateGroup.allowed = has_group_type
   horizon_cache.py: |
     """Django's memcached backend, with connections that log in to the token cache."""
 
@@ -610,6 +661,7 @@ data:
     from django.conf import settings
     from django.core.wsgi import get_wsgi_application
     from django.http import HttpRequest, HttpResponse
+    from horizon_actions import await_image_uploads, hide_groups_without_type
 
     Handler = Callable[[HttpRequest], HttpResponse]
 
@@ -626,14 +678,17 @@ data:
     def load() -> object:
         # The last middleware still runs before the CSRF check, which is the first to read the body.
         settings.MIDDLEWARE = (*settings.MIDDLEWARE, f"{__name__}.refuse_anonymous_uploads")
-        return get_wsgi_application()
+        application = get_wsgi_application()
+        await_image_uploads()
+        hide_groups_without_type()
+        return application
   local.py: |
     """The package `local`, from which openstack_dashboard.settings takes local_settings.py.
 
     Ahead of Horizon's own one, which lies in the image, by PYTHONPATH. To what local_settings.py says, it adds what no file
     can say for every image: secrets from the environment, as OS_SETTINGS__<NAME>, and the dashboards of other services that
-    are installed, whose files their installation guides tell to copy into Horizon. One that keeps these in its folder
-    `local` is loaded only where LOCAL_PLUGINS names it.
+    are installed, whose files their installation guides tell to copy into Horizon. UNUSED_PLUGINS names those whose
+    service the cloud lacks.
     """
 
     import importlib
@@ -653,8 +708,9 @@ data:
 
     def plugins():
         """The packages with dashboards of other services, and their folders."""
+        left_out = ["openstack_dashboard", *os.environ.get("UNUSED_PLUGINS", "").split()]
         for module in pkgutil.iter_modules():
-            if module.ispkg and module.name.endswith(SUFFIXES) and module.name != "openstack_dashboard":
+            if module.ispkg and module.name.endswith(SUFFIXES) and module.name not in left_out:
                 yield module.name, pathlib.Path(importlib.import_module(module.name).__file__).parent
 
 
@@ -694,7 +750,7 @@ data:
         from openstack_dashboard import defaults
 
         for plugin, folder in plugins():
-            files = folder / "local" if plugin in os.environ.get("LOCAL_PLUGINS", "").split() else folder
+            files = folder / "local" if (folder / "local" / "enabled").is_dir() else folder
             if (files / "enabled").is_dir():
                 openstack_dashboard.local.enabled.__path__.append(str(files / "enabled"))
             for name, value in snippets(files).items():
@@ -728,6 +784,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -811,8 +870,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -996,6 +1068,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=load-policies=MODULE:FUNCTION is called before the first request
            --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
@@ -1073,6 +1146,8 @@ data:
 
 
     application = with_content_length(load(uwsgi.opt["application"].decode()))
+    if "load-policies" in uwsgi.opt:
+        load(uwsgi.opt["load-policies"].decode())
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1082,7 +1157,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-dashboard-programs-11ccfeb26d77
+  name: horizon-dashboard-programs-a6b406e657ce
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-heat-policy-yaml-7f8da5524c4f
@@ -1116,7 +1191,7 @@ metadata:
   name: horizon-heat-policy-yaml-7f8da5524c4f
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-cc88f3274ed0
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-local-settings-py-0f4231bad474
 apiVersion: v1
 data:
   local_settings.py: |
@@ -1178,6 +1253,71 @@ data:
         ],
         "physical_networks": [],
     }
+    SECURITY_GROUP_RULES = {
+        "all_tcp": {
+            "name": "All TCP",
+            "ip_protocol": "tcp",
+            "from_port": "1",
+            "to_port": "65535",
+        },
+        "all_udp": {
+            "name": "All UDP",
+            "ip_protocol": "udp",
+            "from_port": "1",
+            "to_port": "65535",
+        },
+        "all_icmp": {
+            "name": "All ICMP",
+            "ip_protocol": "icmp",
+            "from_port": "-1",
+            "to_port": "-1",
+        },
+        "ssh": {
+            "name": "SSH",
+            "ip_protocol": "tcp",
+            "from_port": "22",
+            "to_port": "22",
+        },
+        "smtp": {
+            "name": "SMTP",
+            "ip_protocol": "tcp",
+            "from_port": "25",
+            "to_port": "25",
+        },
+        "http": {
+            "name": "HTTP",
+            "ip_protocol": "tcp",
+            "from_port": "80",
+            "to_port": "80",
+        },
+        "https": {
+            "name": "HTTPS",
+            "ip_protocol": "tcp",
+            "from_port": "443",
+            "to_port": "443",
+        },
+        "mysql": {
+            "name": "MySQL",
+            "ip_protocol": "tcp",
+            "from_port": "3306",
+            "to_port": "3306",
+        },
+        "rdp": {
+            "name": "RDP",
+            "ip_protocol": "tcp",
+            "from_port": "3389",
+            "to_port": "3389",
+        },
+        "postgresql": {
+            "name": "PostgreSQL",
+            "ip_protocol": "tcp",
+            "from_port": "5432",
+            "to_port": "5432",
+        },
+    }
+    OPENSTACK_HEAT_STACK = {
+        "enable_user_pass": False,
+    }
     STATIC_ROOT = "/var/lib/horizon/static"
     FILE_UPLOAD_TEMP_DIR = "/var/lib/uploads"
     LOGGING = {
@@ -1210,13 +1350,15 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-local-settings-py-cc88f3274ed0
+  name: horizon-local-settings-py-0f4231bad474
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-neutron-policy-yaml-41d6ca7b0758
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-neutron-policy-yaml-7a199496375d
 apiVersion: v1
 data:
   neutron_policy.yaml: |
+    create_qos_policy: rule:create_policy
+    delete_qos_policy: rule:delete_policy
     default: rule:context_is_admin or (role:member and rule:owner)
 immutable: true
 kind: ConfigMap
@@ -1227,7 +1369,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-neutron-policy-yaml-41d6ca7b0758
+  name: horizon-neutron-policy-yaml-7a199496375d
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-nova-policy-yaml-a649f1fc721c

@@ -500,7 +500,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-0a91d1ba7502
+                  name: nova-conf-85b729ccfbf2
               - configMap:
                   name: nova-compute-conf-58303d00dbb3
         - name: database-tls
@@ -559,7 +559,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-compute-programs-6e9bdf4c330d
+                  name: nova-compute-programs-37170c9e6d9d
         - hostPath:
             path: /var/lib/nova
             type: DirectoryOrCreate
@@ -1008,7 +1008,7 @@ spec:
             - --http-socket=0.0.0.0:18774
             - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
-            - --threads=1
+            - --threads=2
             - --master
             - --need-app
             - --lazy-apps
@@ -1021,6 +1021,7 @@ spec:
             - --worker-reload-mercy=50
             - --harakiri=300
             - --log-x-forwarded-for
+            - --set=load-policies=nova.policy:init
             - --set=application=nova_api:application=
           env:
             - name: DATABASE_PASSWORD
@@ -1160,7 +1161,9 @@ spec:
             - name: PROGRAM_PORT
               value: "18774"
             - name: REQUESTS
-              value: "2"
+              value: "3"
+            - name: RESERVE
+              value: "true"
             - name: TLS
               value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
@@ -1254,7 +1257,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-0a91d1ba7502
+                  name: nova-conf-85b729ccfbf2
               - configMap:
                   name: nova-api-conf-ce5838ed5f2c
               - configMap:
@@ -1271,7 +1274,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-api-programs-ab08217a4040
+                  name: nova-api-programs-e07d30d1c5c7
         - emptyDir: {}
           name: state
 ---
@@ -1321,7 +1324,7 @@ spec:
             - --http-socket=0.0.0.0:18775
             - --wsgi-file=/programs/wsgi_loader.py
             - --processes=2
-            - --threads=1
+            - --threads=2
             - --master
             - --need-app
             - --lazy-apps
@@ -1470,7 +1473,9 @@ spec:
             - name: PROGRAM_PORT
               value: "18775"
             - name: REQUESTS
-              value: "2"
+              value: "3"
+            - name: RESERVE
+              value: "true"
             - name: TLS
               value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
@@ -1564,7 +1569,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-0a91d1ba7502
+                  name: nova-conf-85b729ccfbf2
               - configMap:
                   name: nova-api-conf-ce5838ed5f2c
         - name: database-tls
@@ -1579,7 +1584,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-metadata-programs-9aa582744215
+                  name: nova-metadata-programs-8a040253e433
         - emptyDir: {}
           name: state
 ---
@@ -1821,7 +1826,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-0a91d1ba7502
+                  name: nova-conf-85b729ccfbf2
         - name: database-tls
           secret:
             defaultMode: 288
@@ -1834,7 +1839,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-novncproxy-programs-77ff22df6daf
+                  name: nova-novncproxy-programs-307c49faee9e
         - emptyDir: {}
           name: state
         - name: vencrypt
@@ -2358,7 +2363,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-0a91d1ba7502
+                  name: nova-conf-85b729ccfbf2
         - name: database-tls
           secret:
             defaultMode: 288
@@ -2717,9 +2722,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: nova-conf-0a91d1ba7502
+                  name: nova-conf-85b729ccfbf2
               - configMap:
-                  name: nova-scheduler-conf-84fc0f6a9913
+                  name: nova-scheduler-conf-a9ac8b2416cd
         - name: database-tls
           secret:
             defaultMode: 288
@@ -3124,7 +3129,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-0a91d1ba7502
+                      name: nova-conf-85b729ccfbf2
             - name: database-tls
               secret:
                 defaultMode: 288
@@ -3394,7 +3399,7 @@ spec:
               projected:
                 sources:
                   - configMap:
-                      name: nova-conf-0a91d1ba7502
+                      name: nova-conf-85b729ccfbf2
             - name: database-tls
               secret:
                 defaultMode: 288
@@ -5705,7 +5710,7 @@ metadata:
   name: nova-api-conf-ce5838ed5f2c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-ab08217a4040
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-api-programs-e07d30d1c5c7
 apiVersion: v1
 data:
   advisories.py: |
@@ -5780,6 +5785,27 @@ data:
     if __name__ == "__main__":
         del sys.argv[0]
         runpy.run_path(sys.argv[0], run_name="__main__")
+  guest_formats.py: |
+    """Makes Nova's API refuse an ephemeral disk whose file system the libvirt driver would refuse, with the instance in ERROR."""
+
+    from typing import Any
+
+    # LibvirtDriver.is_supported_fs_format
+    FILE_SYSTEMS = ("ext2", "ext3", "ext4", "xfs")
+
+
+    def patch_block_devices() -> None:
+        from nova import block_device, exception
+
+        from_api = block_device.BlockDeviceDict.from_api
+
+        def from_checked_request(request: dict[str, Any], image_uuid_specified: bool) -> Any:
+            device = from_api(request, image_uuid_specified)
+            if block_device.new_format_is_ephemeral(device) and device["guest_format"] not in (None, "", *FILE_SYSTEMS):
+                raise exception.InvalidBDMFormat(details=f"guest_format must be one of {', '.join(FILE_SYSTEMS)} or swap.")
+            return device
+
+        block_device.BlockDeviceDict.from_api = staticmethod(from_checked_request)
   no-clients.sh: |
     #!/bin/sh
     # Waits until no client is connected to the port that is given, first for as long as new ones may still come.
@@ -5803,6 +5829,7 @@ data:
     # First, because it monkey-patches the standard library.
     application = importlib.import_module("nova.wsgi.osapi_compute").application
 
+    from guest_formats import patch_block_devices
     from nova import context
     from nova.db.main import api
 
@@ -5823,6 +5850,7 @@ data:
         }
 
 
+    patch_block_devices()
     api._get_db_conf = cell_options
     # The application has connected to the cells while it started.
     context.CELL_CACHE.clear()
@@ -5872,6 +5900,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -5955,8 +5986,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -6140,6 +6184,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=load-policies=MODULE:FUNCTION is called before the first request
            --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
@@ -6217,6 +6262,8 @@ data:
 
 
     application = with_content_length(load(uwsgi.opt["application"].decode()))
+    if "load-policies" in uwsgi.opt:
+        load(uwsgi.opt["load-policies"].decode())
 immutable: true
 kind: ConfigMap
 metadata:
@@ -6226,7 +6273,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-api-programs-ab08217a4040
+  name: nova-api-programs-e07d30d1c5c7
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-cells-py-3bd87469865a
@@ -6326,7 +6373,7 @@ metadata:
   name: nova-compute-conf-58303d00dbb3
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-6e9bdf4c330d
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-compute-programs-37170c9e6d9d
 apiVersion: v1
 data:
   advisories.py: |
@@ -6535,6 +6582,40 @@ data:
 
     if __name__ == "__main__":
         main(*sys.argv[1:])
+  ephemeral_disks.py: |
+    """Gives an ephemeral disk the file system that its `guest_format` names.
+
+    Nova names the formatted template after the cloud's default, so all disks of one size would get the file system of the first.
+    A live migration also formats a missing backing file with the default, which destroys any other file system above it.
+    """
+
+    import os
+    from typing import Any
+
+
+    def patch_ephemeral_disks() -> None:
+        import nova.conf
+        from nova.virt.libvirt import imagebackend, utils
+        from oslo_concurrency import processutils
+
+        cache = imagebackend.Image.cache
+
+        def has_backing_file(disk: Any) -> bool:
+            return isinstance(disk, imagebackend.Qcow2) and disk.exists() and bool(utils.get_disk_backing_file(disk.path))
+
+        def cache_by_file_system(disk: Any, fetch_func: Any, filename: str, *arguments: Any, **options: Any) -> None:
+            file_system = options.get("specified_fs")
+            # An existing disk needs the backing file that it names.
+            if file_system in (None, nova.conf.CONF.default_ephemeral_format) or has_backing_file(disk):
+                cache(disk, fetch_func, filename, *arguments, **options)
+                return
+            # Without another underscore, or the image cache would never remove the file.
+            cache(disk, fetch_func, filename + file_system, *arguments, **options)
+            if has_backing_file(disk):
+                processutils.execute("qemu-img", "convert", "-f", "qcow2", "-O", "qcow2", disk.path, f"{disk.path}.whole")
+                os.replace(f"{disk.path}.whole", disk.path)
+
+        imagebackend.Image.cache = cache_by_file_system
   image_cache.py: |
     """Keeps Nova's image cache from deleting a file that backs a disk on this node.
 
@@ -6641,6 +6722,7 @@ data:
     import nova.virt.driver
     from advisories import load as load_advisory_wrappers
     from allocation_ratios import patch_resource_tracker
+    from ephemeral_disks import patch_ephemeral_disks
     from image_cache import patch_image_cache
     from moved_lock import has_moved
 
@@ -6658,6 +6740,7 @@ data:
         resume = driver.resume_state_on_host_boot
         is_libvirt = type(driver).__name__ == "LibvirtDriver"
         if is_libvirt:
+            patch_ephemeral_disks()
             patch_image_cache()
             patch_resource_tracker()
 
@@ -6893,10 +6976,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-compute-programs-6e9bdf4c330d
+  name: nova-compute-programs-37170c9e6d9d
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-0a91d1ba7502
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-conf-85b729ccfbf2
 apiVersion: v1
 data:
   nova.conf: |
@@ -6910,13 +6993,13 @@ data:
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [database]
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [oslo_messaging_rabbit]
     rabbit_quorum_queue = true
@@ -7051,6 +7134,9 @@ data:
     send_service_user_token = true
     cafile = /etc/internal-tls/ca.crt
     verify_ssl_path = /etc/internal-tls/ca.crt
+
+    [api]
+    dhcp_domain = openstack.internal
 immutable: true
 kind: ConfigMap
 metadata:
@@ -7060,7 +7146,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-conf-0a91d1ba7502
+  name: nova-conf-85b729ccfbf2
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-connected-py-3b29902a4fbc
@@ -7326,13 +7412,13 @@ data:
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [database]
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [oslo_messaging_rabbit]
     rabbit_quorum_queue = true
@@ -7467,6 +7553,9 @@ data:
     send_service_user_token = true
     cafile = /etc/internal-tls/ca.crt
     verify_ssl_path = /etc/internal-tls/ca.crt
+
+    [api]
+    dhcp_domain = openstack.internal
 kind: ConfigMap
 metadata:
   labels:
@@ -7719,7 +7808,7 @@ metadata:
   name: nova-libvirt-programs-24d5f3f4ee78
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-metadata-programs-9aa582744215
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-metadata-programs-8a040253e433
 apiVersion: v1
 data:
   advisories.py: |
@@ -7849,6 +7938,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -7932,8 +8024,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -8117,6 +8222,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=load-policies=MODULE:FUNCTION is called before the first request
            --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
@@ -8194,6 +8300,8 @@ data:
 
 
     application = with_content_length(load(uwsgi.opt["application"].decode()))
+    if "load-policies" in uwsgi.opt:
+        load(uwsgi.opt["load-policies"].decode())
 immutable: true
 kind: ConfigMap
 metadata:
@@ -8203,7 +8311,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-metadata-programs-9aa582744215
+  name: nova-metadata-programs-8a040253e433
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-mount-cbe540bb3ab2
@@ -8477,7 +8585,7 @@ metadata:
   name: nova-node-certificates-programs-fd84c98f4acf
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-novncproxy-programs-77ff22df6daf
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-novncproxy-programs-307c49faee9e
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -8497,6 +8605,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -8580,8 +8691,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -8766,7 +8890,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-novncproxy-programs-77ff22df6daf
+  name: nova-novncproxy-programs-307c49faee9e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-policy-yaml-a649f1fc721c
@@ -9207,13 +9331,16 @@ metadata:
   name: nova-scale-down-guard-programs-9c2fe43d3a1a
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scheduler-conf-84fc0f6a9913
+# kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scheduler-conf-a9ac8b2416cd
 apiVersion: v1
 data:
   nova-scheduler.conf: |
     [scheduler]
     workers = 2
     discover_hosts_in_cells_interval = 60
+
+    [filter_scheduler]
+    enabled_filters = ComputeFilter,ComputeCapabilitiesFilter,ImagePropertiesFilter,ServerGroupAntiAffinityFilter,ServerGroupAffinityFilter,SameHostFilter,DifferentHostFilter,NUMATopologyFilter,PciPassthroughFilter
 immutable: true
 kind: ConfigMap
 metadata:
@@ -9223,7 +9350,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: nova
     app.kubernetes.io/part-of: genestack
-  name: nova-scheduler-conf-84fc0f6a9913
+  name: nova-scheduler-conf-a9ac8b2416cd
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap nova-chart/ConfigMap/openstack/nova-scp-a14437cee013

@@ -143,7 +143,9 @@ spec:
             - name: PROGRAM_PORT
               value: "19998"
             - name: REQUESTS
-              value: "4"
+              value: "3"
+            - name: RESERVE
+              value: "true"
             - name: TLS
               value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
@@ -321,7 +323,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-yaml-086ce127fc02
+                  name: skyline-yaml-068be887e659
+              - configMap:
+                  name: skyline-barbican-policy-yaml-9427d81068b2
+              - configMap:
+                  name: skyline-neutron-policy-yaml-41d6ca7b0758
+              - configMap:
+                  name: skyline-nova-policy-yaml-a649f1fc721c
+              - configMap:
+                  name: skyline-heat-policy-yaml-7f8da5524c4f
         - name: database-tls
           secret:
             defaultMode: 288
@@ -334,7 +344,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-api-programs-7d59807c1867
+                  name: skyline-api-programs-b8d181306582
         - emptyDir: {}
           name: state
 ---
@@ -618,7 +628,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-console-programs-77ff22df6daf
+                  name: skyline-console-programs-307c49faee9e
         - emptyDir: {}
           name: state
         - emptyDir:
@@ -709,7 +719,7 @@ spec:
     kind: Deployment
     name: skyline-console
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-92c936ccce51
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-65b45558ccb6
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -721,7 +731,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-db-sync-92c936ccce51
+  name: skyline-db-sync-65b45558ccb6
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -933,7 +943,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-py-200a9c1cc291
+                  name: skyline-py-ffb0f62530df
         - emptyDir: {}
           name: state
 ---
@@ -1125,7 +1135,7 @@ spec:
               - configMap:
                   name: skyline-register-programs-4056f9690b1b
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-7d59807c1867
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-b8d181306582
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1145,6 +1155,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -1228,8 +1241,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -1482,6 +1508,29 @@ data:
         utils.image_client = image_client
 
 
+    def resolve_own_rules() -> None:
+        """Skyline resolves `rule:NAME` among its defaults only, which lack the names that a policy file adds or changes."""
+        from skyline_apiserver.policy.base import Enforcer
+
+        load_rules = Enforcer.load_rules
+
+        def load_and_merge(enforcer: Enforcer) -> None:
+            load_rules(enforcer)
+            enforcer.rules = enforcer.rules.update(enforcer.file_rules)
+
+        Enforcer.load_rules = load_and_merge
+
+
+    def offer_monitor_center() -> None:
+        """The console of this project's image shows that menu only with this endpoint."""
+        from skyline_apiserver.client.openstack import system
+
+        if "prometheus_endpoint" not in yaml.safe_load(GIVEN.read_text())["default"]:
+            return
+        get_endpoints = system.get_endpoints
+        system.get_endpoints = lambda region: {**get_endpoints(region), "prometheus": "/api/openstack/skyline"}
+
+
     def migrate():
         import alembic.config
         from skyline_apiserver import db
@@ -1496,6 +1545,8 @@ data:
     else:
         limit_connections(int(os.environ["DATABASE_CONNECTIONS"]))
         use_internal_glance()
+        resolve_own_rules()
+        offer_monitor_center()
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1505,10 +1556,30 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-api-programs-7d59807c1867
+  name: skyline-api-programs-b8d181306582
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-console-programs-77ff22df6daf
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-barbican-policy-yaml-9427d81068b2
+apiVersion: v1
+data:
+  barbican_policy.yaml: |
+    secret_consumers:post: rule:secret_project_admin or (rule:secret_project_member and (rule:secret_owner or rule:secret_is_not_private)) or (role:member and rule:secret_acl_read)
+    secret_consumers:delete: rule:secret_project_admin or (rule:secret_project_member and (rule:secret_owner or rule:secret_is_not_private)) or (role:member and rule:secret_acl_read)
+    container_consumers:post: rule:container_project_admin or (rule:container_project_member and (rule:container_owner or rule:container_is_not_private)) or (role:member and rule:container_acl_read)
+    container_consumers:delete: rule:container_project_admin or (rule:container_project_member and (rule:container_owner or rule:container_is_not_private)) or (role:member and rule:container_acl_read)
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: skyline
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: skyline
+    app.kubernetes.io/part-of: genestack
+  name: skyline-barbican-policy-yaml-9427d81068b2
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-console-programs-307c49faee9e
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1528,6 +1599,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -1611,8 +1685,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -1797,7 +1884,38 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-console-programs-77ff22df6daf
+  name: skyline-console-programs-307c49faee9e
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-heat-policy-yaml-7f8da5524c4f
+apiVersion: v1
+data:
+  heat_policy.yaml: |
+    cloudformation:CreateStack: role:member
+    cloudformation:UpdateStack: role:member
+    cloudformation:CancelUpdateStack: role:member
+    cloudformation:DeleteStack: role:member
+    cloudformation:ListStacks: role:reader
+    cloudformation:DescribeStacks: role:reader
+    cloudformation:DescribeStackEvents: role:reader
+    cloudformation:DescribeStackResources: role:reader
+    cloudformation:ListStackResources: role:reader
+    cloudformation:GetTemplate: role:reader
+    cloudformation:ValidateTemplate: role:reader
+    cloudformation:EstimateTemplateCost: role:reader
+    cloudformation:DescribeStackResource: role:reader or role:heat_stack_user
+    actions:check: role:member and project_id:%(project_id)s
+    resource:signal: (role:member or role:heat_stack_user) and project_id:%(project_id)s
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: skyline
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: skyline
+    app.kubernetes.io/part-of: genestack
+  name: skyline-heat-policy-yaml-7f8da5524c4f
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-job-config
@@ -1808,6 +1926,7 @@ data:
       log_dir: /dev
       log_file: stdout
       ssl_enabled: true
+      policy_file_path: /etc/skyline
       cafile: /etc/internal-tls/ca.crt
     openstack:
       keystone_url: https://keystone-api.openstack.svc:5000/v3/
@@ -1840,6 +1959,23 @@ metadata:
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
   name: skyline-job-config
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-neutron-policy-yaml-41d6ca7b0758
+apiVersion: v1
+data:
+  neutron_policy.yaml: |
+    default: rule:context_is_admin or (role:member and rule:owner)
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: skyline
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: skyline
+    app.kubernetes.io/part-of: genestack
+  name: skyline-neutron-policy-yaml-41d6ca7b0758
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-nginx-conf-f5ed99bc6ede
@@ -1981,7 +2117,25 @@ metadata:
   name: skyline-nginx-conf-f5ed99bc6ede
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-200a9c1cc291
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-nova-policy-yaml-a649f1fc721c
+apiVersion: v1
+data:
+  nova_policy.yaml: |
+    os_compute_api:os-keypairs:create: rule:context_is_admin or (role:member and user_id:%(user_id)s)
+    os_compute_api:os-keypairs:delete: rule:context_is_admin or (role:member and user_id:%(user_id)s)
+immutable: true
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: configuration
+    app.kubernetes.io/instance: skyline
+    app.kubernetes.io/managed-by: pulumi
+    app.kubernetes.io/name: skyline
+    app.kubernetes.io/part-of: genestack
+  name: skyline-nova-policy-yaml-a649f1fc721c
+  namespace: openstack
+---
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-ffb0f62530df
 apiVersion: v1
 data:
   skyline.py: |
@@ -2061,6 +2215,29 @@ data:
         utils.image_client = image_client
 
 
+    def resolve_own_rules() -> None:
+        """Skyline resolves `rule:NAME` among its defaults only, which lack the names that a policy file adds or changes."""
+        from skyline_apiserver.policy.base import Enforcer
+
+        load_rules = Enforcer.load_rules
+
+        def load_and_merge(enforcer: Enforcer) -> None:
+            load_rules(enforcer)
+            enforcer.rules = enforcer.rules.update(enforcer.file_rules)
+
+        Enforcer.load_rules = load_and_merge
+
+
+    def offer_monitor_center() -> None:
+        """The console of this project's image shows that menu only with this endpoint."""
+        from skyline_apiserver.client.openstack import system
+
+        if "prometheus_endpoint" not in yaml.safe_load(GIVEN.read_text())["default"]:
+            return
+        get_endpoints = system.get_endpoints
+        system.get_endpoints = lambda region: {**get_endpoints(region), "prometheus": "/api/openstack/skyline"}
+
+
     def migrate():
         import alembic.config
         from skyline_apiserver import db
@@ -2075,6 +2252,8 @@ data:
     else:
         limit_connections(int(os.environ["DATABASE_CONNECTIONS"]))
         use_internal_glance()
+        resolve_own_rules()
+        offer_monitor_center()
 immutable: true
 kind: ConfigMap
 metadata:
@@ -2084,7 +2263,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-py-200a9c1cc291
+  name: skyline-py-ffb0f62530df
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-4056f9690b1b
@@ -2380,7 +2559,7 @@ metadata:
   name: skyline-register-programs-4056f9690b1b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-yaml-086ce127fc02
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-yaml-068be887e659
 apiVersion: v1
 data:
   skyline.yaml: |
@@ -2388,6 +2567,7 @@ data:
       log_dir: /dev
       log_file: stdout
       ssl_enabled: true
+      policy_file_path: /etc/skyline
       cafile: /etc/internal-tls/ca.crt
     openstack:
       keystone_url: https://keystone-api.openstack.svc:5000/v3/
@@ -2420,7 +2600,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-yaml-086ce127fc02
+  name: skyline-yaml-068be887e659
   namespace: openstack
 ---
 # kubernetes:core/v1:Service skyline-chart/Service/openstack/skyline-api

@@ -152,7 +152,9 @@ spec:
             - name: PROGRAM_PORT
               value: "19001"
             - name: REQUESTS
-              value: "4"
+              value: "3"
+            - name: RESERVE
+              value: "true"
             - name: TLS
               value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
@@ -310,7 +312,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-119b2d2ba499
+                  name: designate-conf-318cb2f45b0e
               - configMap:
                   name: designate-policy-yaml-1e787e14ff3a
         - name: database-tls
@@ -325,7 +327,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-api-programs-9a562ec09dbf
+                  name: designate-api-programs-f602f2c2aeb4
         - emptyDir: {}
           name: state
 ---
@@ -517,7 +519,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-119b2d2ba499
+                  name: designate-conf-318cb2f45b0e
         - name: database-tls
           secret:
             defaultMode: 288
@@ -712,7 +714,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-119b2d2ba499
+                  name: designate-conf-318cb2f45b0e
               - configMap:
                   name: designate-policy-yaml-1e787e14ff3a
         - name: database-tls
@@ -1074,7 +1076,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-119b2d2ba499
+                  name: designate-conf-318cb2f45b0e
         - name: database-tls
           secret:
             defaultMode: 288
@@ -1272,7 +1274,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: designate-conf-119b2d2ba499
+                  name: designate-conf-318cb2f45b0e
               - configMap:
                   name: designate-pool-json-e746d719f7ea
         - name: database-tls
@@ -2000,7 +2002,7 @@ spec:
         - emptyDir: {}
           name: state
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-9a562ec09dbf
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-api-programs-f602f2c2aeb4
 apiVersion: v1
 data:
   advisories.py: |
@@ -2114,6 +2116,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -2197,8 +2202,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -2382,6 +2400,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=load-policies=MODULE:FUNCTION is called before the first request
            --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
@@ -2459,6 +2478,8 @@ data:
 
 
     application = with_content_length(load(uwsgi.opt["application"].decode()))
+    if "load-policies" in uwsgi.opt:
+        load(uwsgi.opt["load-policies"].decode())
 immutable: true
 kind: ConfigMap
 metadata:
@@ -2468,10 +2489,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-api-programs-9a562ec09dbf
+  name: designate-api-programs-f602f2c2aeb4
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-conf-119b2d2ba499
+# kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-conf-318cb2f45b0e
 apiVersion: v1
 data:
   designate.conf: |
@@ -2482,7 +2503,7 @@ data:
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [oslo_messaging_rabbit]
     rabbit_quorum_queue = true
@@ -2563,7 +2584,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: designate
     app.kubernetes.io/part-of: genestack
-  name: designate-conf-119b2d2ba499
+  name: designate-conf-318cb2f45b0e
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap designate-chart/ConfigMap/openstack/designate-connected-py-3b29902a4fbc
@@ -2770,7 +2791,7 @@ data:
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [oslo_messaging_rabbit]
     rabbit_quorum_queue = true

@@ -169,7 +169,9 @@ spec:
             - name: PROGRAM_PORT
               value: "19876"
             - name: REQUESTS
-              value: "4"
+              value: "3"
+            - name: RESERVE
+              value: "true"
             - name: TLS
               value: ssl crt /etc/certificate/tls.crt
           image: docker.io/library/haproxy:3.0.11
@@ -341,7 +343,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-conf-c657b14f07e2
+                  name: octavia-conf-28486d500127
               - configMap:
                   name: octavia-policy-yaml-36f8e7e749ea
         - name: database-tls
@@ -360,7 +362,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-api-programs-764eb7f23ddf
+                  name: octavia-api-programs-a9291fad344b
         - emptyDir: {}
           name: sockets
         - emptyDir: {}
@@ -556,7 +558,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: octavia-conf-c657b14f07e2
+                  name: octavia-conf-28486d500127
         - name: database-tls
           secret:
             defaultMode: 288
@@ -1026,7 +1028,7 @@ spec:
               - configMap:
                   name: octavia-register-programs-cf7bc354f9af
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-764eb7f23ddf
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-api-programs-a9291fad344b
 apiVersion: v1
 data:
   advisories.py: |
@@ -1153,6 +1155,9 @@ data:
     # A request joins the queue only when its body is complete, so that a slow client holds neither a slot nor a thread. A body
     # that does not fit into a buffer takes a detour through proxy.lua. UPLOADS is the condition for requests that are streamed
     # instead; at most UPLOAD_REQUESTS of them are in the queue or in the API.
+    #
+    # A caller with more than two open requests is busy, and waits behind all others. Where RESERVE is defined, the program has one
+    # more slot than REQUESTS, which only the reads of other callers get.
 
     global
       nbthread 1
@@ -1236,8 +1241,21 @@ data:
       # sQ: timed out in the queue. https://docs.haproxy.org/3.0/configuration.html#8.5
       acl overloaded txn.sess_term_state -m str sQ
       http-after-response set-status 429 if overloaded !{ var(txn.retries_503) -m found }
+      # A caller is a token or, without one, an address. A set-var rule does nothing if its header is absent.
+      stick-table type integer size 2k expire 1m store conn_cur
+      http-request set-var(txn.caller) src,crc32
+      http-request set-var(txn.caller) req.hdr(X-Forwarded-For),crc32
+      http-request set-var(txn.caller) req.hdr(X-Auth-Token),crc32
+      http-request track-sc0 var(txn.caller) if !{ var(txn.detour) -m found }
+      acl busy sc0_conn_cur gt 2
+      http-request set-priority-class int(1) if busy
       use_backend %[var(txn.detour)] if { var(txn.detour) -m found }
       server program 127.0.0.1:"${PROGRAM_PORT}" maxconn "${REQUESTS}"
+      .if defined(RESERVE)
+      server reserve 127.0.0.1:"${PROGRAM_PORT}" maxconn 1 weight 0
+      # A short queue, because under an even load the other slots serve more.
+      use-server reserve if METH_GET !busy { srv_conn(program) ge "${REQUESTS}" } { srv_queue(reserve) lt 4 }
+      .endif
   proxy.lua: |
     -- A filter that stores a request in a temporary file until its body is complete, and then sends it on to the queue.
     -- Only HAProxy connects here. It has validated the request, writes it in canonical form, and sends one per connection.
@@ -1421,6 +1439,7 @@ data:
 
     Usage: uwsgi --wsgi-file=wsgi_loader.py --set=application=APPLICATION
            APPLICATION is MODULE:FUNCTION (a factory), MODULE:VARIABLE= (the application) or config:FILE (a paste pipeline)
+           --set=load-policies=MODULE:FUNCTION is called before the first request
            --set=reads-chunks=true is for an application that streams chunked binary uploads from uWSGI itself
     """
 
@@ -1498,6 +1517,8 @@ data:
 
 
     application = with_content_length(load(uwsgi.opt["application"].decode()))
+    if "load-policies" in uwsgi.opt:
+        load(uwsgi.opt["load-policies"].decode())
 immutable: true
 kind: ConfigMap
 metadata:
@@ -1507,10 +1528,10 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-api-programs-764eb7f23ddf
+  name: octavia-api-programs-a9291fad344b
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-conf-c657b14f07e2
+# kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-conf-28486d500127
 apiVersion: v1
 data:
   octavia.conf: |
@@ -1521,7 +1542,7 @@ data:
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [keystone_authtoken]
     auth_type = password
@@ -1592,7 +1613,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: octavia
     app.kubernetes.io/part-of: genestack
-  name: octavia-conf-c657b14f07e2
+  name: octavia-conf-28486d500127
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap octavia-chart/ConfigMap/openstack/octavia-connected-py-3b29902a4fbc
@@ -1696,7 +1717,7 @@ data:
     connection_recycle_time = 60
     max_retries = -1
     max_pool_size = 1
-    max_overflow = 1
+    max_overflow = 2
 
     [keystone_authtoken]
     auth_type = password

@@ -292,3 +292,20 @@ test("Rules on who may do what become policies, but for defaults and what the re
   assert.match(err, /the service's default[^]*policy\.yaml context_is_admin/);
   assert.doesNotMatch(err, /conf\.policy/);
 });
+
+test("plugins that the image lacks and the address of Open vSwitch are left out, and named", async () => {
+  const values = file(
+    "neutron-overrides.yaml",
+    "conf:",
+    "  neutron:",
+    "    DEFAULT: { service_plugins: 'qos,ovn-router,ovn-vpnaas,firewall_v2', dns_domain: example.org. }",
+    "  ovn_metadata_agent:",
+    "    ovs: { ovsdb_connection: 'tcp:127.0.0.1:6640' }",
+  );
+  const { out, err } = await importValues(values, "--service", "neutron");
+  assert.deepEqual(settingsIn(out).neutron.config, {
+    "neutron.conf": { DEFAULT: { dns_domain: "example.org." } },
+  });
+  assert.match(out + err, /service_plugins.*lack ovn-vpnaas.*firewall_v2/);
+  assert.match(out + err, /ovsdb_connection.*socket/);
+});

@@ -65,11 +65,15 @@ test(
 );
 
 test(
-  "A plugin with its files under `local` is loaded where it is named, and only there",
+  "A plugin is loaded, also from its folder `local`, unless the cloud lacks its service",
   { skip },
   async () => {
     const load = ["-c", "import local, openstack_dashboard.local.enabled._50_masakari"];
-    assert.match((await python(load, { PYTHONPATH: folder })).stderr, /No module named .*_50_masakari/);
-    assert.equal((await python(load, { PYTHONPATH: folder, LOCAL_PLUGINS: "masakaridashboard" })).stderr, "");
+    assert.equal((await python(load, { PYTHONPATH: folder })).stderr, "");
+    const { stderr } = await python(load, {
+      PYTHONPATH: folder,
+      UNUSED_PLUGINS: "magnum_ui masakaridashboard",
+    });
+    assert.match(stderr, /No module named .*_50_masakari/);
   },
 );

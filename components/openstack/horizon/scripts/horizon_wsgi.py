@@ -9,6 +9,7 @@ from collections.abc import Callable
 from django.conf import settings
 from django.core.wsgi import get_wsgi_application
 from django.http import HttpRequest, HttpResponse
+from horizon_actions import await_image_uploads, drop_legacy_policies, hide_groups_without_type
 
 Handler = Callable[[HttpRequest], HttpResponse]
 
@@ -25,4 +26,8 @@ def refuse_anonymous_uploads(handle: Handler) -> Handler:
 def load() -> object:
     # The last middleware still runs before the CSRF check, which is the first to read the body.
     settings.MIDDLEWARE = (*settings.MIDDLEWARE, f"{__name__}.refuse_anonymous_uploads")
-    return get_wsgi_application()
+    application = get_wsgi_application()
+    await_image_uploads()
+    drop_legacy_policies()
+    hide_groups_without_type()
+    return application

@@ -2,8 +2,8 @@
 
 Ahead of Horizon's own one, which lies in the image, by PYTHONPATH. To what local_settings.py says, it adds what no file
 can say for every image: secrets from the environment, as OS_SETTINGS__<NAME>, and the dashboards of other services that
-are installed, whose files their installation guides tell to copy into Horizon. One that keeps these in its folder
-`local` is loaded only where LOCAL_PLUGINS names it.
+are installed, whose files their installation guides tell to copy into Horizon. UNUSED_PLUGINS names those whose
+service the cloud lacks.
 """
 
 import importlib
@@ -23,8 +23,9 @@ SUFFIXES = ("dashboard", "_ui")
 
 def plugins():
     """The packages with dashboards of other services, and their folders."""
+    left_out = ["openstack_dashboard", *os.environ.get("UNUSED_PLUGINS", "").split()]
     for module in pkgutil.iter_modules():
-        if module.ispkg and module.name.endswith(SUFFIXES) and module.name != "openstack_dashboard":
+        if module.ispkg and module.name.endswith(SUFFIXES) and module.name not in left_out:
             yield module.name, pathlib.Path(importlib.import_module(module.name).__file__).parent
 
 
@@ -64,7 +65,7 @@ def complete(settings):
     from openstack_dashboard import defaults
 
     for plugin, folder in plugins():
-        files = folder / "local" if plugin in os.environ.get("LOCAL_PLUGINS", "").split() else folder
+        files = folder / "local" if (folder / "local" / "enabled").is_dir() else folder
         if (files / "enabled").is_dir():
             openstack_dashboard.local.enabled.__path__.append(str(files / "enabled"))
         for name, value in snippets(files).items():

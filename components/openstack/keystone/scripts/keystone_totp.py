@@ -7,6 +7,7 @@ protected by six digits from the moment that a TOTP credential is created.
 from collections.abc import Iterable
 
 from keystone.auth.core import UserMFARulesValidator
+from keystone.common.rbac_enforcer.enforcer import RBACEnforcer
 from keystone.server import wsgi
 
 meets_rules = UserMFARulesValidator.check_auth_methods_against_rules
@@ -19,3 +20,10 @@ def is_sufficient(user_id: str, auth_methods: Iterable[str]) -> bool:
 UserMFARulesValidator.check_auth_methods_against_rules = staticmethod(is_sufficient)
 
 load = wsgi.initialize_public_application
+
+
+def load_policies() -> None:
+    enforcer = RBACEnforcer()
+    # As it does by itself during a request.
+    enforcer.suppress_deprecation_warnings = True
+    enforcer._enforcer.load_rules()

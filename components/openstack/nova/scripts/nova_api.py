@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 # First, because it monkey-patches the standard library.
 application = importlib.import_module("nova.wsgi.osapi_compute").application
 
+from guest_formats import patch_block_devices
 from nova import context
 from nova.db.main import api
 
@@ -31,6 +32,7 @@ def cell_options(group: Any, connection: str | None = None) -> dict[str, Any]:
     }
 
 
+patch_block_devices()
 api._get_db_conf = cell_options
 # The application has connected to the cells while it started.
 context.CELL_CACHE.clear()

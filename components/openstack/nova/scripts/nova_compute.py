@@ -16,6 +16,7 @@ import nova.cmd.compute
 import nova.virt.driver
 from advisories import load as load_advisory_wrappers
 from allocation_ratios import patch_resource_tracker
+from ephemeral_disks import patch_ephemeral_disks
 from image_cache import patch_image_cache
 from moved_lock import has_moved
 
@@ -33,6 +34,7 @@ def load_guarded_driver(*arguments: Any) -> nova.virt.driver.ComputeDriver:
     resume = driver.resume_state_on_host_boot
     is_libvirt = type(driver).__name__ == "LibvirtDriver"
     if is_libvirt:
+        patch_ephemeral_disks()
         patch_image_cache()
         patch_resource_tracker()
 

@@ -74,6 +74,29 @@ def use_internal_glance() -> None:
     utils.image_client = image_client
 
 
+def resolve_own_rules() -> None:
+    """Skyline resolves `rule:NAME` among its defaults only, which lack the names that a policy file adds or changes."""
+    from skyline_apiserver.policy.base import Enforcer
+
+    load_rules = Enforcer.load_rules
+
+    def load_and_merge(enforcer: Enforcer) -> None:
+        load_rules(enforcer)
+        enforcer.rules = enforcer.rules.update(enforcer.file_rules)
+
+    Enforcer.load_rules = load_and_merge
+
+
+def offer_monitor_center() -> None:
+    """The console of this project's image shows that menu only with this endpoint."""
+    from skyline_apiserver.client.openstack import system
+
+    if "prometheus_endpoint" not in yaml.safe_load(GIVEN.read_text())["default"]:
+        return
+    get_endpoints = system.get_endpoints
+    system.get_endpoints = lambda region: {**get_endpoints(region), "prometheus": "/api/openstack/skyline"}
+
+
 def migrate():
     import alembic.config
     from skyline_apiserver import db
@@ -88,3 +111,5 @@ if __name__ == "__main__":
 else:
     limit_connections(int(os.environ["DATABASE_CONNECTIONS"]))
     use_internal_glance()
+    resolve_own_rules()
+    offer_monitor_center()
