@@ -1,6 +1,14 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Family, Groups, LibraryCatalogue, Option, ServiceCatalogue, Variant } from "./model";
+import type {
+  Family,
+  Groups,
+  LibraryCatalogue,
+  Option,
+  PluginCatalogue,
+  ServiceCatalogue,
+  Variant,
+} from "./model";
 
 /** Options of a group by their name in files. */
 export type Options = Map<string, Option>;
@@ -129,6 +137,8 @@ export class ServiceOptions {
     readonly service: string,
     private readonly own: ServiceCatalogue,
     private readonly shared: LibraryCatalogue,
+    /** Of the options that name plugins, its libraries' too. */
+    readonly plugins: PluginCatalogue[string] = {},
   ) {}
 
   /** Releases that are known, in order. */
@@ -193,7 +203,8 @@ export class Catalogue {
     if (!this.read.has(name)) {
       const own = this.load(name) as ServiceCatalogue | undefined;
       const shared = this.load("libraries") as LibraryCatalogue;
-      this.read.set(name, own && new ServiceOptions(name, own, shared));
+      const { libraries, [name]: plugins } = (this.load("plugins") ?? {}) as PluginCatalogue;
+      this.read.set(name, own && new ServiceOptions(name, own, shared, { ...libraries, ...plugins }));
     }
     return this.read.get(name);
   }

@@ -1,14 +1,11 @@
 import { didYouMean } from "../../lib/nearest";
 import { groupKey, includesRelease } from "./catalogue";
 import type { FileCheck } from "./check-file";
-import data from "./data/plugins.json";
 import type { Finding } from "./finding";
-import type { Option, PluginCatalogue } from "./model";
+import type { Option } from "./model";
 import type { Value } from "./section";
 import { translate } from "./translate";
 import { hasReference } from "./values";
-
-const catalogue: PluginCatalogue = data;
 
 type Problem = Pick<Finding, "severity" | "message">;
 
@@ -21,8 +18,7 @@ export function pluginProblem(
   value: Value,
 ): Problem | undefined {
   const { known, release } = check;
-  const options = { ...catalogue.libraries, ...catalogue[known.service] };
-  const plugins = options[`${groupKey(group)}.${option}`] ?? options[`*.${option}`];
+  const plugins = known.plugins[`${groupKey(group)}.${option}`] ?? known.plugins[`*.${option}`];
   if (!plugins) return undefined;
   const present = Object.keys(plugins).filter((name) => includesRelease(plugins[name], release));
   const absent = namesIn(type, value).filter((name) => !present.includes(name) && !isAvailable(check, name));

@@ -34,7 +34,7 @@ const schedulerFile = (reservations: boolean) =>
   ).files["nova-scheduler.conf"]!;
 
 test("With Blazar, Nova's scheduler has its filter beside the usual ones", () => {
-  assert.doesNotMatch(schedulerFile(false), /filters/);
+  assert.doesNotMatch(schedulerFile(false), /Blazar|Aggregate|available_filters/);
   const file = schedulerFile(true);
   assert.match(file, /^enabled_filters = ComputeFilter,.*ServerGroupAffinityFilter,.*BlazarFilter$/m);
   assert.match(file, /^available_filters = nova\.scheduler\.filters\.all_filters$/m);

@@ -51,6 +51,7 @@ test("the settings of a cloud are found ahead of those in the image", () => {
       "horizon_cache.py",
       "cache_login.py",
       "horizon_wsgi.py",
+      "horizon_actions.py",
       "wsgi_loader.py",
       "auth_middleware.py",
       "advisories.py",

@@ -297,7 +297,7 @@ test("options of the scheduler alone are in the file that it finds by its name; 
   const scheduler = all["nova-scheduler.conf"]!;
   assert.match(scheduler, /^\[scheduler\]\nworkers = 2\n/m);
   assert.match(scheduler, /^limit_tenants_to_placement_aggregate = true$/m);
-  assert.match(scheduler, /^\[filter_scheduler\]\nhost_subset_size = 3$/m);
+  assert.match(scheduler, /^\[filter_scheduler\]\nenabled_filters = .*\nhost_subset_size = 3$/m);
   assert.match(all["nova.conf"]!, /^\[scheduler\]\nmax_attempts = 5$/m);
   assert.match(all["nova.conf"]!, /^\[filter_scheduler\]\ntrack_instance_changes = false$/m);
   assert.doesNotMatch(all["nova.conf"]!, /host_subset_size|discover_hosts/);

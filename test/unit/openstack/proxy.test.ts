@@ -12,7 +12,10 @@ const workers = 2;
 test("requests wait in a proxy on the port of the service, as many as there are threads pass", () => {
   const { workloads, proxyImage: image } = serviceValues(placement, around({ proxyImage, workers }));
   const { port, proxy, command, leave, volumes } = workloads.api!;
-  assert.deepEqual([image, port, proxy], [proxyImage, 8778, { port: 18778, requests: workers }]);
+  assert.deepEqual(
+    [image, port, proxy],
+    [proxyImage, 8778, { port: 18778, requests: 2 * workers - 1, reserve: true }],
+  );
   assert.ok(command.includes("--http-socket=0.0.0.0:18778"));
   assert.deepEqual(volumes!.programs!.files, [
     "wsgi_loader.py",
@@ -56,7 +59,7 @@ test("uploads get half of the slots", () => {
   const storage = { size: "1Gi", accessMode: "ReadWriteOnce" } as const;
   const own = glance({ storage, region: "RegionOne", publicUrl: "http://images", workers });
   const { proxy } = serviceValues(own, around({ proxyImage, workers })).workloads.api!;
-  assert.deepEqual([proxy!.requests, proxy!.uploads!.requests], [128, 64]);
+  assert.deepEqual([proxy!.requests, proxy!.uploads!.requests], [127, 64]);
 });
 
 test("a program that says no number of requests has no proxy", () => {

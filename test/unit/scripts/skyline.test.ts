@@ -20,6 +20,8 @@ const files = {
   "skyline_apiserver/__init__.py": "",
   "skyline_apiserver/client/__init__.py": "",
   "skyline_apiserver/client/utils.py": "",
+  "skyline_apiserver/client/openstack/system.py": "def get_endpoints(region): return {'nova': region}\n",
+  "skyline_apiserver/policy/base.py": "class Enforcer:\n  load_rules = None\n",
   "skyline_apiserver/db/__init__.py": "",
   "skyline_apiserver/db/base.py": "def Database(url, **options): return [url, options]\n",
 };
@@ -65,4 +67,15 @@ context = base.Database("${url}")[1]["ssl"]
 print(context.verify_mode == ssl.CERT_REQUIRED, context.check_hostname, len(context.get_ca_certs()))`;
   const { stdout, stderr } = await python(["-c", script], env);
   assert.equal(stdout.trim(), "True False 1", stderr);
+});
+
+test("The console is told of Prometheus only if the file names a server", { skip }, async () => {
+  const script =
+    "import config; from skyline_apiserver.client.openstack import system; print(*system.get_endpoints(region='One'))";
+  assert.equal((await python(["-c", script], env)).stdout.trim(), "nova");
+  writeFileSync(
+    join(folder, "etc/skyline.yaml"),
+    JSON.stringify({ default: { prometheus_endpoint: "http://metrics" } }),
+  );
+  assert.equal((await python(["-c", script], env)).stdout.trim(), "nova prometheus");
 });

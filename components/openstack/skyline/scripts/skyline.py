@@ -91,8 +91,9 @@ def offer_monitor_center() -> None:
     """The console of this project's image shows that menu only with this endpoint."""
     from skyline_apiserver.client.openstack import system
 
-    if "prometheus_endpoint" not in yaml.safe_load(GIVEN.read_text())["default"]:
-        return
+    with open(GIVEN) as file:
+        if "prometheus_endpoint" not in yaml.safe_load(file)["default"]:
+            return
     get_endpoints = system.get_endpoints
     system.get_endpoints = lambda region: {**get_endpoints(region), "prometheus": "/api/openstack/skyline"}
 
