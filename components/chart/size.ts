@@ -4,17 +4,17 @@ import { describe, type KubeObject } from "./object";
 const bytesOf = (texts: unknown[]): number =>
   texts.reduce<number>((sum, text) => sum + Buffer.byteLength(String(text)), 0);
 
-const decodedBytesOf = (data: Record<string, string> = {}): number =>
-  Object.values(data).reduce((sum, text) => sum + Buffer.byteLength(String(text), "base64"), 0);
+const decodedBytesOf = (data?: Record<string, string>): number =>
+  Object.values(data ?? {}).reduce((sum, text) => sum + Buffer.byteLength(String(text), "base64"), 0);
 
 /** What the API server limits (MaxSecretSize, TotalAnnotationSizeLimitB), and etcd's default for a request. */
 const limits: { what: string; kib: number; bytesIn: (object: KubeObject) => number }[] = [
   {
     what: "data",
     kib: 1024,
-    bytesIn: ({ kind, data = {}, binaryData, stringData = {} }) => {
-      if (kind === "ConfigMap") return bytesOf(Object.values(data)) + decodedBytesOf(binaryData);
-      return kind === "Secret" ? bytesOf(Object.values(stringData)) + decodedBytesOf(data) : 0;
+    bytesIn: ({ kind, data, binaryData, stringData }) => {
+      if (kind === "ConfigMap") return bytesOf(Object.values(data ?? {})) + decodedBytesOf(binaryData);
+      return kind === "Secret" ? bytesOf(Object.values(stringData ?? {})) + decodedBytesOf(data) : 0;
     },
   },
   {

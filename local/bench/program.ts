@@ -7,6 +7,7 @@ import { millisecondsOf } from "./figures";
 
 /** A program with a stack file that a benchmark may edit. Commands return their milliseconds. */
 export interface Program {
+  folder: string;
   env: Record<string, string>;
   pulumi: (...args: string[]) => Promise<number>;
   genestack: (...args: string[]) => Promise<number>;
@@ -29,6 +30,7 @@ export function programIn(folder: string, stack: string, env: Record<string, str
   const time = (command: string, args: string[]): Promise<number> =>
     millisecondsOf(() => run(command, [...args, `--stack=${stack}`], { cwd: folder, env }));
   return {
+    folder,
     env,
     pulumi: (...args) => time("pulumi", [...args, "--non-interactive"]),
     genestack: (...args) => time(join(folder, "cli", "genestack"), args),

@@ -13,6 +13,7 @@ import { startCluster } from "../node";
 import { stackSettings } from "../stack";
 import { referenceJob } from "../test/preview-cost";
 import { prepareTools } from "../up";
+import { costOfPort } from "./apis";
 import { type Figures, millisecondsOf, ratio } from "./figures";
 import { linkCheckout, type Program, programIn } from "./program";
 
@@ -52,7 +53,7 @@ const withProgram = <Result>(
     return use(programIn(folder, "aio", env));
   });
 
-async function timeCommands({ pulumi, genestack, set }: Program): Promise<Map<string, number>> {
+async function timeCommands({ folder, env, pulumi, genestack, set }: Program): Promise<Map<string, number>> {
   const times = new Map<string, number>();
   const time = async (what: string, work: () => Promise<number>): Promise<unknown> =>
     times.set(what, await step(what, work));
@@ -65,6 +66,7 @@ async function timeCommands({ pulumi, genestack, set }: Program): Promise<Map<st
   await time("genestack check", () => genestack("check"));
   set("nova", option);
   await time("genestack plan, one option", () => genestack("plan"));
+  await time("CPU time of a port, 30 clients", () => costOfPort(folder, env));
   return times;
 }
 

@@ -1,3 +1,4 @@
+/* Prints one measurement of the local cloud's APIs as JSON. It leaves its projects and resources behind. */
 import { randomBytes } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { type Cloud, connect } from "../tempest/cloud";
@@ -43,17 +44,11 @@ async function loopsOf({ prepare }: Load, cloud: Cloud, count: number): Promise<
   return Promise.all(Array.from({ length: count }, await prepare(cloud)));
 }
 
-/** How long one project's simple GET takes while another runs the API's slowest call in 20 loops. It leaves its resources behind. */
-export async function measureNeighbors(figures: Figures): Promise<void> {
+/** How long one project's simple GET takes while another runs the API's slowest call in 20 loops. */
+async function neighbors(): Promise<Figures> {
+  const figures: Figures = [];
   const admin = await connect();
   const [busy, other] = [await newProject(admin), await newProject(admin)];
-  const ports = await loopsOf(loads.network, busy, 30);
-  const start = busySeconds();
-  const { rounds } = await during(ports, () => setTimeout(seconds * 1000));
-  figures.push([
-    "ports created and deleted per CPU second, 30 clients",
-    (rounds / (busySeconds() - start)).toFixed(2),
-  ]);
   for (const [service, load] of Object.entries(loads)) {
     const quick: Call = () => other.request(service, load.quick);
     const loops = await loopsOf(load, busy, 20);
@@ -66,4 +61,16 @@ export async function measureNeighbors(figures: Figures): Promise<void> {
       `${result} ms; idle ${idle} ms, limit ${limit} ms`,
     ]);
   }
+  return figures;
 }
+
+/** The CPU milliseconds of the whole machine for creating and deleting a port, with 30 clients. */
+async function port(): Promise<number> {
+  const loops = await loopsOf(loads.network, await newProject(await connect()), 30);
+  const start = busySeconds();
+  const { rounds } = await during(loops, () => setTimeout(seconds * 1000));
+  return ((busySeconds() - start) * 1000) / rounds;
+}
+
+const measure = process.argv[2] === "port" ? port : neighbors;
+void measure().then((result) => console.log(JSON.stringify(result)));
