@@ -6,10 +6,10 @@ that anybody could hold the threads for uploads.
 
 from collections.abc import Callable
 
+import horizon_actions
 from django.conf import settings
 from django.core.wsgi import get_wsgi_application
 from django.http import HttpRequest, HttpResponse
-from horizon_actions import await_image_uploads, drop_legacy_policies, hide_groups_without_type
 
 Handler = Callable[[HttpRequest], HttpResponse]
 
@@ -27,7 +27,7 @@ def load() -> object:
     # The last middleware still runs before the CSRF check, which is the first to read the body.
     settings.MIDDLEWARE = (*settings.MIDDLEWARE, f"{__name__}.refuse_anonymous_uploads")
     application = get_wsgi_application()
-    await_image_uploads()
-    drop_legacy_policies()
-    hide_groups_without_type()
+    horizon_actions.await_image_uploads()
+    horizon_actions.drop_legacy_policies()
+    horizon_actions.hide_groups_without_type()
     return application
