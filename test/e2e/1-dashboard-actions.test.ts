@@ -124,9 +124,7 @@ test("Skyline's OpenRC file logs in", () =>
     await page.evaluate(
       "void (window.saved = new Promise((done) => (URL.createObjectURL = (blob) => (done(blob.text()), '#'))))",
     );
-    await page
-      .locator("#logged-in-avatar, .ant-dropdown-trigger:has(.anticon-user), button.ant-btn-circle")
-      .hover();
+    await page.locator(".ant-dropdown-trigger .ant-btn-circle").hover();
     await click(page, "::-p-text(Get OpenRC file)");
     await click(page, ".ant-modal-footer .ant-btn-primary");
     const file = join(folder, "openrc.sh");
@@ -145,3 +143,17 @@ test("Skyline has no Monitor Center without a Prometheus server", () =>
     await page.waitForSelector("::-p-text(Global Setting)");
     assert.doesNotMatch(await textOf(page), /Monitor Center/);
   }));
+
+test("Skyline shows its administrator pages to a project's admin only with a system role", async (context) => {
+  const admin = await createMember("adam", "admin");
+  context.after(() => deleteMember(admin));
+  const opens = (expected: RegExp) =>
+    inNewPage(browser, async (page) => {
+      await logIntoSkyline(page, urls.skyline!, admin);
+      await page.goto(`${urls.skyline}/base/overview-admin`, { waitUntil: "networkidle0" });
+      assert.match(page.url(), expected);
+    });
+  await opens(/overview$/);
+  await run("openstack", ["role", "add", "--system", "all", "--user", admin.user, "admin"]);
+  await opens(/overview-admin$/);
+});

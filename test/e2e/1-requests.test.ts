@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { type Api, apiAs } from "../support/api";
+import { endpoints } from "../support/cloud";
+import { asAdministrator } from "../support/dashboards";
 import {
   attach,
   boot,
@@ -83,6 +85,19 @@ test("a volume that is larger than its snapshot has its own size, and is not ext
   await untilStatus(api, "block-storage", `/volumes/${copy}`, "in-use");
   await extend(source);
   assert.equal((await untilStatus(api, "block-storage", `/volumes/${source}`, "available")).size, 3);
+});
+
+test("Skyline reports that refusal", async () => {
+  const urls = await endpoints();
+  await asAdministrator("skyline", urls, async (page) => {
+    await page.goto(`${urls.skyline}/storage/volume/detail/${volumes.at(-1)}`);
+    await page.locator("::-p-text(More Actions)").hover();
+    await page.locator("::-p-text(Capacity & Type)").hover();
+    await page.locator("::-p-text(Extend Volume)").click();
+    await page.locator(".ant-modal-footer .ant-btn-primary").click();
+    const notice = await page.waitForSelector(".ant-notification-notice");
+    assert.match(await notice!.evaluate((element) => element.textContent!), /Unable to extend volume/);
+  });
 });
 
 test("the hint different_host is obeyed", async (context) => {

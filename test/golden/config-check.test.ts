@@ -31,9 +31,31 @@ test("A stack file at the limit of its size passes the check and the preview", a
 
 const patched = (target, patch) => ({ "genestack:glance": { patches: [{ target, patch }] } });
 
+const withFilters = (...filters: string[]) => ({
+  "genestack:nova": { config: { "nova.conf": { filter_scheduler: { enabled_filters: filters } } } },
+});
+const extraSpecs = { "aggregate_instance_extra_specs:gen": "2" };
+const selectingFlavor = {
+  "genestack:resources": { flavors: { fast: { vcpus: 1, ram: 512, disk: 1, extraSpecs } } },
+};
+
+test("The preview refuses a filter that was removed", async () => {
+  const { code, stdout } = await previewFromNothing("aio", [], {
+    "genestack:services": cloud["genestack:services"],
+    ...withFilters("ComputeFilter", "AvailabilityZoneFilter"),
+  });
+  assert.notEqual(code, 0);
+  assert.match(stdout, /enabled_filters .* lack AvailabilityZoneFilter/);
+});
+
 for (const [title, [settings, reason]] of Object.entries({
   "settings that Pulumi cannot pass": [flavors(1400), /Pulumi can pass only 128 KiB/],
   "settings that do not combine": [{ "genestack:internalTls": true }, /internalTls needs hostnames/],
+  "a filter that was removed": [withFilters("AvailabilityZoneFilter"), /lack AvailabilityZoneFilter/],
+  "a filter that a flavor lacks": [
+    { ...withFilters("ComputeFilter"), ...selectingFlavor },
+    /which the flavor fast needs/,
+  ],
   "a patch that matches nothing": [patched({ kind: "Nothing" }, { spec: {} }), /Nothing/],
 }))
   test(`genestack config check finds ${title}`, async () => {
