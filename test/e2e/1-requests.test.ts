@@ -30,13 +30,20 @@ const ephemeral = (format: string) => ({
   guest_format: format,
 });
 
+const withEphemeral = (...formats: string[]) => ({
+  imageRef,
+  block_device_mapping_v2: [
+    { source_type: "image", destination_type: "local", boot_index: 0, uuid: imageRef },
+    ...formats.map(ephemeral),
+  ],
+});
+
 before(async () => {
   api = await apiAs();
   imageRef = (await imageNamed(api, "tiny")).id;
   const sizes = { vcpus: 1, ram: 256, disk: 1, "OS-FLV-EXT-DATA:ephemeral": 2 };
   flavor = (await api("compute", "POST /flavors", { flavor: { name: "scratch", ...sizes } })).flavor.id;
-  const disks = [ephemeral("xfs"), ephemeral("ext4")];
-  instance = await boot(api, { name: "first", imageRef, block_device_mapping_v2: disks }, "scratch");
+  instance = await boot(api, { name: "first", ...withEphemeral("xfs", "ext4") }, "scratch");
 });
 
 after(async () => {
@@ -58,7 +65,7 @@ test("each ephemeral disk has the file system that was asked for, also beside an
 
 test("a file system that the cloud cannot create is refused", async () => {
   await assert.rejects(
-    boot(api, { imageRef, block_device_mapping_v2: [ephemeral("btrfs")] }, "scratch"),
+    boot(api, withEphemeral("btrfs"), "scratch"),
     /status 400: .*guest_format must be one of/,
   );
 });
@@ -90,8 +97,8 @@ test("a volume that is larger than its snapshot has its own size, and is not ext
 test("Skyline reports that refusal", async () => {
   const urls = await endpoints();
   await asAdministrator("skyline", urls, async (page) => {
-    await page.goto(`${urls.skyline}/storage/volume/detail/${volumes.at(-1)}`);
-    await page.locator("::-p-text(More Actions)").hover();
+    await page.goto(`${urls.skyline}/storage/volume/detail/${volumes.at(-1)}`, { waitUntil: "networkidle0" });
+    await page.locator("button.ant-dropdown-trigger").hover();
     await page.locator("::-p-text(Capacity & Type)").hover();
     await page.locator("::-p-text(Extend Volume)").click();
     await page.locator(".ant-modal-footer .ant-btn-primary").click();

@@ -133,6 +133,11 @@ export const upstream: Upstream = {
       seenIn: "2026.1",
     },
     {
+      script: "cinder_nfs.py",
+      upstream: "The NFS driver leaves a larger copy of a snapshot at the snapshot's size",
+      seenIn: "2026.1",
+    },
+    {
       script: "default_quotas.py",
       upstream: "Cinder copies its quota options into the database once, and then ignores them",
       seenIn: "2026.1",

@@ -23,3 +23,20 @@ class NfsDriver(nfs.NfsDriver):
             with volume.obj_as_admin():
                 volume.admin_metadata["format"] = "qcow2"
                 volume.save()
+
+    def _copy_volume_from_snapshot(
+        self,
+        snapshot: Snapshot,
+        volume: Volume,
+        volume_size: int,
+        src_encryption_key_id: str | None = None,
+        new_encryption_key_id: str | None = None,
+    ) -> None:
+        """The driver leaves the copy at the size of the snapshot, also in a clone."""
+        super()._copy_volume_from_snapshot(snapshot, volume, volume_size, src_encryption_key_id, new_encryption_key_id)
+        if volume_size <= snapshot.volume_size:
+            return
+        # An encrypted copy is a LUKS file, whose data extends to the file's end.
+        file_format = "qcow2" if self.configuration.nfs_qcow2_volumes and new_encryption_key_id is None else "raw"
+        path, growth = self._local_path_volume(volume), f"+{volume_size - snapshot.volume_size}G"
+        self._execute("qemu-img", "resize", "-f", file_format, path, growth, run_as_root=self._execute_as_root)
