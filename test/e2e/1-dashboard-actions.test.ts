@@ -8,7 +8,7 @@ import { run } from "../../lib/run";
 import { apiAs } from "../support/api";
 import { inNewPage, openBrowser, screenshot } from "../support/browser";
 import { endpoints } from "../support/cloud";
-import { asAdministrator, logIntoHorizon, logIntoSkyline } from "../support/dashboards";
+import { asAdministrator, logIntoHorizon, logIntoSkyline, submitInSkyline } from "../support/dashboards";
 import { createMember, deleteMember, type Member } from "../support/member";
 
 /* The dashboards offer only what the cloud can do for the user, and report success only for what has succeeded. */
@@ -120,14 +120,11 @@ test("Horizon offers writes to a member, and not to a reader", async () => {
 test("Skyline's OpenRC file logs in", () =>
   inNewPage(browser, async (page) => {
     await logIntoSkyline(page, urls.skyline!, erin);
-    await page.waitForNetworkIdle();
     // The page hands the file to the browser as a blob.
     await page.evaluate(
       "void (window.saved = new Promise((done) => (URL.createObjectURL = (blob) => (done(blob.text()), '#'))))",
     );
-    await page.locator(".ant-dropdown-trigger .ant-btn-circle").hover();
-    await click(page, "::-p-text(Get OpenRC file)");
-    await click(page, ".ant-modal-footer .ant-btn-primary");
+    await submitInSkyline(page, ".ant-dropdown-trigger .ant-btn-circle", "Get OpenRC file");
     const file = join(folder, "openrc.sh");
     writeFileSync(file, String(await page.evaluate("window.saved")));
     const script = '. "$0" >/dev/null && openstack token issue --format value --column user_id';

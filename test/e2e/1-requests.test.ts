@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { type Api, apiAs } from "../support/api";
 import { endpoints } from "../support/cloud";
-import { asAdministrator } from "../support/dashboards";
+import { asAdministrator, submitInSkyline } from "../support/dashboards";
 import {
   attach,
   boot,
@@ -97,11 +97,8 @@ test("a volume that is larger than its snapshot has its own size, and is not ext
 test("Skyline reports that refusal", async () => {
   const urls = await endpoints();
   await asAdministrator("skyline", urls, async (page) => {
-    await page.goto(`${urls.skyline}/storage/volume/detail/${volumes.at(-1)}`, { waitUntil: "networkidle0" });
-    await page.locator("button.ant-dropdown-trigger").hover();
-    await page.locator("::-p-text(Capacity & Type)").hover();
-    await page.locator("::-p-text(Extend Volume)").click();
-    await page.locator(".ant-modal-footer .ant-btn-primary").click();
+    await page.goto(`${urls.skyline}/storage/volume/detail/${volumes.at(-1)}`);
+    await submitInSkyline(page, "button.ant-dropdown-trigger", "Capacity & Type", "Extend Volume");
     const notice = await page.waitForSelector(".ant-notification-notice");
     assert.match(await notice!.evaluate((element) => element.textContent!), /Unable to extend volume/);
   });

@@ -60,3 +60,23 @@ const findAfter =
 
 export const findInHorizon = findAfter(logIntoHorizon);
 export const findInSkyline = findAfter(logIntoSkyline);
+
+/**
+ * Opens a menu of Skyline, follows its entries by their text, and confirms the dialog. It sends the events itself, because the
+ * menus slide in and a pointer can miss them.
+ */
+export async function submitInSkyline(page: Page, menu: string, ...entries: string[]): Promise<void> {
+  const send = async (selector: string, type: string) => {
+    const element = await page.waitForSelector(selector, { visible: true });
+    await element!.evaluate(
+      (target, name) => target.dispatchEvent(new MouseEvent(name, { bubbles: true })),
+      type,
+    );
+  };
+  await page.waitForNetworkIdle();
+  await send(menu, "mouseover");
+  for (const entry of entries)
+    await send(`::-p-text(${entry})`, entry === entries.at(-1) ? "click" : "mouseover");
+  await page.waitForNetworkIdle();
+  await send(".ant-modal-footer .ant-btn-primary", "click");
+}

@@ -602,7 +602,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-backup-programs-9019f3d25c47
+                  name: cinder-backup-programs-e4a179ae68d7
         - emptyDir: {}
           name: state
         - name: volumes-files
@@ -1039,7 +1039,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cinder-volume-files-programs-f7ee59738c51
+                  name: cinder-volume-files-programs-10b0156002cb
         - emptyDir: {}
           name: state
         - name: volumes-files
@@ -3447,7 +3447,7 @@ metadata:
   name: cinder-api-programs-42e7071003b2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-backup-programs-9019f3d25c47
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-backup-programs-e4a179ae68d7
 apiVersion: v1
 data:
   cinder_backup.py: |
@@ -3523,6 +3523,23 @@ data:
                 with volume.obj_as_admin():
                     volume.admin_metadata["format"] = "qcow2"
                     volume.save()
+
+        def _copy_volume_from_snapshot(
+            self,
+            snapshot: Snapshot,
+            volume: Volume,
+            volume_size: int,
+            src_encryption_key_id: str | None = None,
+            new_encryption_key_id: str | None = None,
+        ) -> None:
+            """The driver leaves the copy at the size of the snapshot, also in a clone."""
+            super()._copy_volume_from_snapshot(snapshot, volume, volume_size, src_encryption_key_id, new_encryption_key_id)
+            if volume_size <= snapshot.volume_size:
+                return
+            # An encrypted copy is a LUKS file, whose data extends to the file's end.
+            file_format = "qcow2" if self.configuration.nfs_qcow2_volumes and new_encryption_key_id is None else "raw"
+            path, growth = self._local_path_volume(volume), f"+{volume_size - snapshot.volume_size}G"
+            self._execute("qemu-img", "resize", "-f", file_format, path, growth, run_as_root=self._execute_as_root)
   connected.py: |
     """Tells whether the processes of this container are connected to a server, from what the kernel knows.
 
@@ -3607,7 +3624,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-backup-programs-9019f3d25c47
+  name: cinder-backup-programs-e4a179ae68d7
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-conf-1dfdbeb5abe9
@@ -4583,7 +4600,7 @@ metadata:
   name: cinder-upgrade-check-programs-1647df25b1d1
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-volume-files-programs-f7ee59738c51
+# kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-volume-files-programs-10b0156002cb
 apiVersion: v1
 data:
   cinder_nfs.py: |
@@ -4612,6 +4629,23 @@ data:
                 with volume.obj_as_admin():
                     volume.admin_metadata["format"] = "qcow2"
                     volume.save()
+
+        def _copy_volume_from_snapshot(
+            self,
+            snapshot: Snapshot,
+            volume: Volume,
+            volume_size: int,
+            src_encryption_key_id: str | None = None,
+            new_encryption_key_id: str | None = None,
+        ) -> None:
+            """The driver leaves the copy at the size of the snapshot, also in a clone."""
+            super()._copy_volume_from_snapshot(snapshot, volume, volume_size, src_encryption_key_id, new_encryption_key_id)
+            if volume_size <= snapshot.volume_size:
+                return
+            # An encrypted copy is a LUKS file, whose data extends to the file's end.
+            file_format = "qcow2" if self.configuration.nfs_qcow2_volumes and new_encryption_key_id is None else "raw"
+            path, growth = self._local_path_volume(volume), f"+{volume_size - snapshot.volume_size}G"
+            self._execute("qemu-img", "resize", "-f", file_format, path, growth, run_as_root=self._execute_as_root)
   connected.py: |
     """Tells whether the processes of this container are connected to a server, from what the kernel knows.
 
@@ -4696,7 +4730,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: cinder
     app.kubernetes.io/part-of: genestack
-  name: cinder-volume-files-programs-f7ee59738c51
+  name: cinder-volume-files-programs-10b0156002cb
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap cinder-chart/ConfigMap/openstack/cinder-volume-types-programs-317fb7c3de96

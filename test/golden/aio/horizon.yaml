@@ -73,8 +73,6 @@ spec:
                   name: horizon-secret-key
             - name: UNUSED_PLUGINS
               value: designatedashboard octavia_dashboard masakaridashboard magnum_ui ironic_ui
-            - name: OS_OSLO_POLICY__ENFORCE_NEW_DEFAULTS
-              value: "true"
             - name: TOKEN_CACHE
               value: token-cache.openstack.svc
             - name: TOKEN_CACHE_PASSWORD
@@ -217,8 +215,6 @@ spec:
                   name: horizon-secret-key
             - name: UNUSED_PLUGINS
               value: designatedashboard octavia_dashboard masakaridashboard magnum_ui ironic_ui
-            - name: OS_OSLO_POLICY__ENFORCE_NEW_DEFAULTS
-              value: "true"
             - name: TOKEN_CACHE
               value: token-cache.openstack.svc
             - name: TOKEN_CACHE_PASSWORD
@@ -317,7 +313,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: horizon-dashboard-programs-e40d3a51ceb7
+                  name: horizon-dashboard-programs-46a9f9d96064
         - emptyDir: {}
           name: state
         - emptyDir:
@@ -384,7 +380,7 @@ metadata:
   name: horizon-barbican-policy-yaml-9427d81068b2
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-e40d3a51ceb7
+# kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-dashboard-programs-46a9f9d96064
 apiVersion: v1
 data:
   advisories.py: |
@@ -494,6 +490,7 @@ data:
   horizon_actions.py: |
     """Makes Horizon offer only what can succeed, and report success only for what has."""
 
+    import os
     from typing import Any
 
     from django.core.files.uploadedfile import UploadedFile
@@ -521,6 +518,22 @@ data:
             return glance.image_get(request, image.id)
 
         glance.image_create = create_and_upload
+
+
+    def drop_legacy_policies() -> None:
+        """Unlike the services, Horizon still grants what the legacy defaults did, such as writes to a reader."""
+        from openstack_auth import policy
+
+        options_for = policy._get_policy_conf
+
+        def with_new_defaults(policy_file: str, *arguments: Any) -> Any:
+            options = options_for(policy_file, *arguments)
+            # The new rules of Glance and Keystone read attributes that Horizon does not pass, so members would lose actions.
+            if os.path.basename(policy_file).startswith(("cinder_", "heat_", "neutron_", "nova_")):
+                options.set_override("enforce_new_defaults", True, "oslo_policy")
+            return options
+
+        policy._get_policy_conf = with_new_defaults
 
 
     def hide_groups_without_type() -> None:
@@ -614,10 +627,10 @@ data:
 
     from collections.abc import Callable
 
+    import horizon_actions
     from django.conf import settings
     from django.core.wsgi import get_wsgi_application
     from django.http import HttpRequest, HttpResponse
-    from horizon_actions import await_image_uploads, hide_groups_without_type
 
     Handler = Callable[[HttpRequest], HttpResponse]
 
@@ -635,8 +648,9 @@ data:
         # The last middleware still runs before the CSRF check, which is the first to read the body.
         settings.MIDDLEWARE = (*settings.MIDDLEWARE, f"{__name__}.refuse_anonymous_uploads")
         application = get_wsgi_application()
-        await_image_uploads()
-        hide_groups_without_type()
+        horizon_actions.await_image_uploads()
+        horizon_actions.drop_legacy_policies()
+        horizon_actions.hide_groups_without_type()
         return application
   local.py: |
     """The package `local`, from which openstack_dashboard.settings takes local_settings.py.
@@ -1083,7 +1097,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: horizon
     app.kubernetes.io/part-of: genestack
-  name: horizon-dashboard-programs-e40d3a51ceb7
+  name: horizon-dashboard-programs-46a9f9d96064
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap horizon-chart/ConfigMap/openstack/horizon-heat-policy-yaml-7f8da5524c4f

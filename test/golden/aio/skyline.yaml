@@ -317,7 +317,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-api-programs-beb444e9d50a
+                  name: skyline-api-programs-579e0f824b04
         - emptyDir: {}
           name: state
 ---
@@ -546,7 +546,7 @@ spec:
     kind: Deployment
     name: skyline-console
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-00b33171d160
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-1dea88cb5923
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -558,7 +558,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-db-sync-00b33171d160
+  name: skyline-db-sync-1dea88cb5923
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -746,7 +746,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-py-ffb0f62530df
+                  name: skyline-py-744d1145b343
         - emptyDir: {}
           name: state
 ---
@@ -914,7 +914,7 @@ spec:
               - configMap:
                   name: skyline-register-programs-4056f9690b1b
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-beb444e9d50a
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-579e0f824b04
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1274,8 +1274,9 @@ data:
         """The console of this project's image shows that menu only with this endpoint."""
         from skyline_apiserver.client.openstack import system
 
-        if "prometheus_endpoint" not in yaml.safe_load(GIVEN.read_text())["default"]:
-            return
+        with open(GIVEN) as file:
+            if "prometheus_endpoint" not in yaml.safe_load(file)["default"]:
+                return
         get_endpoints = system.get_endpoints
         system.get_endpoints = lambda region: {**get_endpoints(region), "prometheus": "/api/openstack/skyline"}
 
@@ -1305,7 +1306,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-api-programs-beb444e9d50a
+  name: skyline-api-programs-579e0f824b04
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-barbican-policy-yaml-9427d81068b2
@@ -1572,7 +1573,7 @@ metadata:
   name: skyline-nova-policy-yaml-a649f1fc721c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-ffb0f62530df
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-744d1145b343
 apiVersion: v1
 data:
   skyline.py: |
@@ -1669,8 +1670,9 @@ data:
         """The console of this project's image shows that menu only with this endpoint."""
         from skyline_apiserver.client.openstack import system
 
-        if "prometheus_endpoint" not in yaml.safe_load(GIVEN.read_text())["default"]:
-            return
+        with open(GIVEN) as file:
+            if "prometheus_endpoint" not in yaml.safe_load(file)["default"]:
+                return
         get_endpoints = system.get_endpoints
         system.get_endpoints = lambda region: {**get_endpoints(region), "prometheus": "/api/openstack/skyline"}
 
@@ -1700,7 +1702,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-py-ffb0f62530df
+  name: skyline-py-744d1145b343
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-4056f9690b1b

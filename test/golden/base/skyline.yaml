@@ -344,7 +344,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-api-programs-b8d181306582
+                  name: skyline-api-programs-fbbf9199f8e1
         - emptyDir: {}
           name: state
 ---
@@ -719,7 +719,7 @@ spec:
     kind: Deployment
     name: skyline-console
 ---
-# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-65b45558ccb6
+# kubernetes:batch/v1:Job skyline-chart/Job/openstack/skyline-db-sync-7f8739aaf037
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -731,7 +731,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-db-sync-65b45558ccb6
+  name: skyline-db-sync-7f8739aaf037
   namespace: openstack
 spec:
   backoffLimit: 6
@@ -943,7 +943,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: skyline-py-ffb0f62530df
+                  name: skyline-py-744d1145b343
         - emptyDir: {}
           name: state
 ---
@@ -1135,7 +1135,7 @@ spec:
               - configMap:
                   name: skyline-register-programs-4056f9690b1b
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-b8d181306582
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-api-programs-fbbf9199f8e1
 apiVersion: v1
 data:
   no-clients.sh: |
@@ -1525,8 +1525,9 @@ data:
         """The console of this project's image shows that menu only with this endpoint."""
         from skyline_apiserver.client.openstack import system
 
-        if "prometheus_endpoint" not in yaml.safe_load(GIVEN.read_text())["default"]:
-            return
+        with open(GIVEN) as file:
+            if "prometheus_endpoint" not in yaml.safe_load(file)["default"]:
+                return
         get_endpoints = system.get_endpoints
         system.get_endpoints = lambda region: {**get_endpoints(region), "prometheus": "/api/openstack/skyline"}
 
@@ -1556,7 +1557,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-api-programs-b8d181306582
+  name: skyline-api-programs-fbbf9199f8e1
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-barbican-policy-yaml-9427d81068b2
@@ -2135,7 +2136,7 @@ metadata:
   name: skyline-nova-policy-yaml-a649f1fc721c
   namespace: openstack
 ---
-# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-ffb0f62530df
+# kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-py-744d1145b343
 apiVersion: v1
 data:
   skyline.py: |
@@ -2232,8 +2233,9 @@ data:
         """The console of this project's image shows that menu only with this endpoint."""
         from skyline_apiserver.client.openstack import system
 
-        if "prometheus_endpoint" not in yaml.safe_load(GIVEN.read_text())["default"]:
-            return
+        with open(GIVEN) as file:
+            if "prometheus_endpoint" not in yaml.safe_load(file)["default"]:
+                return
         get_endpoints = system.get_endpoints
         system.get_endpoints = lambda region: {**get_endpoints(region), "prometheus": "/api/openstack/skyline"}
 
@@ -2263,7 +2265,7 @@ metadata:
     app.kubernetes.io/managed-by: pulumi
     app.kubernetes.io/name: skyline
     app.kubernetes.io/part-of: genestack
-  name: skyline-py-ffb0f62530df
+  name: skyline-py-744d1145b343
   namespace: openstack
 ---
 # kubernetes:core/v1:ConfigMap skyline-chart/ConfigMap/openstack/skyline-register-programs-4056f9690b1b
