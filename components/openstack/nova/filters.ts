@@ -1,12 +1,14 @@
 import { UserError } from "../../../lib/error";
-import type { Resources } from "../../resources/settings";
 
 /** What decides which filters the scheduler needs. */
 export interface Scheduling {
   /** Whether Blazar reserves its hosts and servers. Default: false. */
   reservations?: boolean;
   /** The declared flavors and aggregates, for which the scheduler gets the filters that they need. Default: none. */
-  declared?: Pick<Resources, "flavors" | "aggregates">;
+  declared?: {
+    flavors?: Record<string, { extraSpecs: object }>;
+    aggregates?: Record<string, { metadata: object }>;
+  };
 }
 
 const novaDefaults = [
