@@ -9,6 +9,7 @@ import type { Draft } from "../../service/definition";
 import { configuration, nodeNetwork, purgingSettings } from "../../service/settings";
 import { backendsOf, type CinderSpec } from "../cinder/settings";
 import { compute, usualNodes } from "./compute";
+import type { Scheduling } from "./filters";
 
 const computeGroup = z.strictObject({
   label: labels.refine((label) => Object.keys(label).length === 1, "one label, such as { cpus: pinned }"),
@@ -30,7 +31,7 @@ export type ComputeSettings = z.output<typeof compute>;
 
 export type NovaSpec = CinderSpec &
   CloudSpec<
-    { nova: z.output<typeof novaSettings>; resources: { flavors?: object } },
+    { nova: z.output<typeof novaSettings>; resources: NonNullable<Scheduling["declared"]> },
     { compute: ComputeSettings; reservedMemory: number }
   >;
 
