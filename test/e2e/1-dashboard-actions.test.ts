@@ -120,6 +120,7 @@ test("Horizon offers writes to a member, and not to a reader", async () => {
 test("Skyline's OpenRC file logs in", () =>
   inNewPage(browser, async (page) => {
     await logIntoSkyline(page, urls.skyline!, erin);
+    await page.waitForNetworkIdle();
     // The page hands the file to the browser as a blob.
     await page.evaluate(
       "void (window.saved = new Promise((done) => (URL.createObjectURL = (blob) => (done(blob.text()), '#'))))",

@@ -97,7 +97,7 @@ test("a volume that is larger than its snapshot has its own size, and is not ext
 test("Skyline reports that refusal", async () => {
   const urls = await endpoints();
   await asAdministrator("skyline", urls, async (page) => {
-    await page.goto(`${urls.skyline}/storage/volume/detail/${volumes.at(-1)}`);
+    await page.goto(`${urls.skyline}/storage/volume/detail/${volumes.at(-1)}`, { waitUntil: "networkidle0" });
     await submitInSkyline(page, "button.ant-dropdown-trigger", "Capacity & Type", "Extend Volume");
     const notice = await page.waitForSelector(".ant-notification-notice");
     assert.match(await notice!.evaluate((element) => element.textContent!), /Unable to extend volume/);

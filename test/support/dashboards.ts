@@ -73,10 +73,9 @@ export async function submitInSkyline(page: Page, menu: string, ...entries: stri
       type,
     );
   };
-  await page.waitForNetworkIdle();
   await send(menu, "mouseover");
   for (const entry of entries)
     await send(`::-p-text(${entry})`, entry === entries.at(-1) ? "click" : "mouseover");
-  await page.waitForNetworkIdle();
+  await page.waitForSelector(".ant-modal form .ant-form-item", { visible: true });
   await send(".ant-modal-footer .ant-btn-primary", "click");
 }
